@@ -34,7 +34,7 @@ struct BroadcastTests: SpaceTimeCases {
   @Test func `a first round that is drawn to some lanes only says that it goes to all`() throws {
     let cut = ["at: 600ms, partition: [[leader], [others]]", "at: 1100ms, heal: all"]
     var (thinned, told) = (0, 0)
-    for seed in 0..<12 as Range<UInt64> {
+    for seed in 0..<24 as Range<UInt64> {
       let run = try ownRun(seed: seed, nodes: 7, seconds: 2, cut)
       let victory = try #require(run.events.last { $0.kind == .state && $0.role == .leader })
       let round = run.events.filter { $0.kind == .send && $0.time == victory.time }.map { Int($0.message.index) }

@@ -26,14 +26,18 @@ struct EnlargedGistTests: SpaceTimeCases {
   }
 
   @Test(arguments: 0..<12 as Range<UInt64>)
-  func `overview and enlargement have the same lanes, and a node without one never leads and is named`(seed: UInt64)
+  func
+    `an overview adds only candidates to the lanes of its enlargement, and a node without one never leads and is named`(
+      seed: UInt64
+    )
     throws
   {
     let name = ["raft-leader-crash", "raft-leader-isolated", "raft-overwritten-entry"][Int(seed % 3)]
     let run = try run(name, seed: seed, ["nodes": seed < 6 ? "9" : "7"])
     let (scene, all) = (try strip(run), Set(run.nodeIDs.map(run.name)))
     let (lanes, row) = (try lanes(of: scene), words(in: scene) { $0.style == "bystanders" })
-    #expect(lanes.above == lanes.enlarged)
+    let standing = run.events.filter { $0.kind == .state && $0.role == .candidate }.map { run.name($0.node) }
+    #expect(lanes.above.subtracting(standing).isSubset(of: lanes.enlarged))
     let followers = row.last.map { names(in: $0.prefix { $0 != ":" }) } ?? []
     #expect(followers == all.subtracting(lanes.above) && (row.first ?? "0 more") == "\(followers.count) more")
     let start = Instant(microseconds: try #require(scene.truth.axis).lowerBound)
@@ -42,7 +46,7 @@ struct EnlargedGistTests: SpaceTimeCases {
     }
     #expect(followers.isDisjoint(with: actors.map { run.name($0.node) }))
     let caption = words(in: scene) { $0.kind == .note }.first { $0.hasPrefix("enlarged") } ?? ""
-    #expect(caption.split(separator: "without ").dropFirst().first.map(names) ?? [] == followers)
+    #expect(caption.split(separator: "without ").dropFirst().first.map(names) ?? [] == all.subtracting(lanes.enlarged))
     expectTruth(of: scene, "seed \(seed)")
   }
 

@@ -71,9 +71,13 @@ struct LeaderBehindCutTests: SpaceTimeCases {
     #expect(seen > 5)
   }
 
-  @Test func `rounds between lanes side by side are lines, and rounds over many lanes ticks`() throws {
+  @Test func `rounds between three lanes or lanes side by side are lines, and rounds over many lanes ticks`() throws {
     func ticks(_ scene: Scene) -> Int { scene.items.count { $0.tag.style == "round" } }
-    for (_, scene, call) in try pictures(of: "raft-leader-isolated", seeds: 1) { #expect(ticks(scene) > 10, "\(call)") }
+    for (run, few, call) in try pictures(of: "raft-leader-isolated", seeds: 1) {
+      let all = try scene(run) { $0.nodes = Array(run.nodeIDs) }
+      let lanes = words(in: overview(of: few)) { $0.kind == .laneName }.count
+      #expect(ticks(all) > 10 && (ticks(few) == 0) == (lanes <= 3), "\(call)")
+    }
     let near = try pictures(of: "raft-pre-vote").filter { ticks($0.scene) == 0 }
     #expect(near.count > 3)
     for (_, scene, call) in near {

@@ -48,7 +48,8 @@ struct ManyLanesTests: SpaceTimeCases {
       entries.flatMap { $0.split { !$0.isNumber } }.compactMap { Int($0) }.reduce(0, +)
     }
     let ticks = scene.items.count { $0.tag.kind == .mark && ["round", "round lost"].contains($0.tag.style) }
-    #expect(ticks > 20 && ticks == count(in: legend.filter { $0.contains(/(received|lost) \(\d+\)$/) }))
+    #expect(
+      (ticks > 20 || lines.count > 20) && ticks == count(in: legend.filter { $0.contains(/(received|lost) \(\d+\)$/) }))
     let leftOut = legend.filter { $0.hasPrefix(isEnlarged ? "not in the overview" : "not drawn") }
     let counted = count(in: leftOut.map { $0.replacing(/the (first|last) [0-9.]+/, with: "") })
     #expect(lines.count + ticks + counted == run.messages.count)

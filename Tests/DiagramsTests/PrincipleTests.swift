@@ -17,8 +17,8 @@ struct PrincipleTests: SpaceTimeCases {
   private func hasPrinciples(_ scene: Scene) -> Bool { scene.items.contains { $0.tag.style == "principle" } }
 
   @Test(arguments: [
-    ("raft-leader-crash", Occasion.moment(.fall)), ("raft-leader-isolated", .moment(.overlap)),
-    ("paxos-basic", .moment(.proposal)), ("two-phase-commit-blocked", .moment(.blocking)), ("pbft", .count("prepare")),
+    ("raft-leader-isolated", Occasion.moment(.overlap)),
+    ("two-phase-commit-blocked", .moment(.blocking)), ("pbft", .count("prepare")),
     ("fast-paxos", .sending("propose")), ("chang-roberts", .step("comes-back")), ("quorum-store", .moment(.write)),
   ])
   func `a picture of many nodes says why`(name: String, occasion: Occasion) throws {

@@ -82,11 +82,11 @@ struct SpaceTimePartsTests: SpaceTimeCases {
     #expect(passage.spares(remark, in: story) == isSpared)
   }
 
-  @Test func `beside a single tear an eighth of what is to scale is drawn of the routine`() throws {
+  @Test func `before a last tear an eighth of what is to scale is drawn of the routine`() throws {
     var run = raft(nodes: 3, until: 1_000_000)
     for term in 1...10 { stand(0, term: term, at: Int64(100 * term - 1), in: &run) }
     let map = try #require(TimeMap(incidentsOf: try story(run), marked: [], start: 0, length: 800))
-    #expect(map.folds.map(\.from) == [.milliseconds(1_125)] && map.folds.map(\.to) == [.milliseconds(999_875)])
+    #expect(map.folds.map(\.from) == [.milliseconds(1_125)] && map.folds.map(\.to) == [.milliseconds(1_000_000)])
     #expect(abs(map.end - 800) < 0.001)
   }
 

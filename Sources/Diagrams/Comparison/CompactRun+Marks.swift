@@ -70,9 +70,9 @@ extension CompactRun {
     }
     if let cross = layout.cross {
       if layout.arrow.fate == .lost(.refused) {
-        let ring = Path.circle(cross.at, radius: hasHeads ? 6 : 4.6)
-        canvas.fill(ring, canvas.theme.paper, Tag(.halo), in: .head)
-        canvas.stroke(ring, canvas.theme.fail, width: 1.2, Tag(.decoration, style: "refused"), in: .mark)
+        let frame = Path.frameOfRefusal(at: cross.at, half: hasHeads ? 5.5 : 4.2)
+        canvas.fill(frame, canvas.theme.paper, Tag(.halo), in: .head)
+        canvas.stroke(frame, canvas.theme.fail, width: 1.2, Tag(.decoration, style: "refused"), in: .mark)
       }
       drawCross(at: cross.at, firstMessage + message, on: &canvas)
     }

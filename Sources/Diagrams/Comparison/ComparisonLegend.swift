@@ -191,7 +191,7 @@ enum ComparisonLegend {
   private static func refused(_ theme: Theme) -> Page.LegendEntry {
     Page.LegendEntry(words: "refused", swatchWidth: 12) { canvas, point in
       let centre = Point(point.x + 6, point.y)
-      canvas.stroke(.circle(centre, radius: 6), theme.fail, width: 1.2, Tag(.legend), in: .mark)
+      canvas.stroke(.frameOfRefusal(at: centre, half: 5.5), theme.fail, width: 1.2, Tag(.legend), in: .mark)
       for slope in [-1.0, 1] {
         canvas.stroke(
           .line(centre + Point(-3, -slope * 3), centre + Point(3, slope * 3)), theme.fail, width: 1.4, Tag(.legend),

@@ -58,6 +58,15 @@ struct Page {
     }
   }
 
+  private static let gapOfColumns = 16.0
+  /// From the left of a disc to the words of its remark.
+  private static let indentOfNote = 24.0
+
+  /// The pixels that a line of a numbered remark may take.
+  func widthOfNotes(inColumns count: Int) -> Double {
+    (right - left - Self.gapOfColumns * Double(count - 1)) / Double(count) - Self.indentOfNote
+  }
+
   /// Numbered remarks in columns, filled column by column; returns the y below them.
   ///
   /// - Parameter principles: by the place of the remark under which each stands.
@@ -66,18 +75,17 @@ struct Page {
     // Of four in three columns, one would hang below the others; with principles, narrow columns would be long.
     let hasThree = width >= 600 && notes.count != 4 && (principles.isEmpty || notes.count == 3)
     let columns = min(notes.count, hasThree ? 3 : width >= 420 ? 2 : 1)
-    let gap = 16.0
-    let columnWidth = (right - left - gap * Double(columns - 1)) / Double(columns)
-    let texts = notes.map { lines(of: $0, width: columnWidth - 24, canvas: canvas) }
-    let below = notes.indices.map { lines(ofPrinciple: principles[$0], width: columnWidth - 24, canvas: canvas) }
+    let room = widthOfNotes(inColumns: columns)
+    let texts = notes.map { lines(of: $0, width: room, canvas: canvas) }
+    let below = notes.indices.map { lines(ofPrinciple: principles[$0], width: room, canvas: canvas) }
     let heights = zip(texts, below).map { Double($0.count + $1.count) * Metrics.noteLeading + 9 }
     var bottom = y
     for (column, places) in Self.columns(of: heights, count: columns).enumerated() {
       var top = y
-      let x = left + Double(column) * (columnWidth + gap)
+      let x = left + Double(column) * (room + Self.indentOfNote + Self.gapOfColumns)
       for index in places {
         drawDisc(index + 1, at: Point(x + Metrics.calloutRadius, top + 4), on: &canvas)
-        draw(note: texts[index], principle: below[index], at: Point(x + 24, top + 8), on: &canvas)
+        draw(note: texts[index], principle: below[index], at: Point(x + Self.indentOfNote, top + 8), on: &canvas)
         top += heights[index]
       }
       bottom = max(bottom, top)

@@ -11,9 +11,9 @@ extension ArrowLayouter {
   mutating func movePills(outOfTheWayOf arrows: [Arrow]) {
     let lines = arrows.map { (arrow: $0, flight: flight(of: $0)) }
     for (index, pill) in pills.enumerated() {
-      guard let rect = pill.rect, !pill.isEntry, pill.changes.count == 1, pill.changes[0] > axes.time.start else {
-        continue
-      }
+      guard let rect = pill.rect, pill.changes.count == 1, pill.changes[0] > axes.time.start else { continue }
+      // It leans on the ring of a restart, and would slide under it.
+      if lanes[pill.node]?.restarts.map(axes.time.position).contains(pill.changes[0]) == true { continue }
       let passing = lines.filter { $0.arrow.source != pill.node && $0.arrow.target != pill.node }.map(\.flight)
       func covered(by place: Rect) -> Double {
         passing.reduce(0) { $0 + $1.length(inside: place.inset(by: -3.5)) + 4 * $1.length(inside: place) }

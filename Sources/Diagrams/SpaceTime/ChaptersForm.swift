@@ -77,7 +77,8 @@ struct ChaptersForm {
     }
     for (index, plot) in plots.enumerated() {
       let top = draw(heading: plot.heading, from: y, on: &canvas)
-      let rows = plot.overview.drawRows(from: top, on: &canvas)
+      // That nobody can write during an election that fails, its heading says.
+      let rows = index == 0 && overview.story.showsGist ? top : plot.overview.drawRows(from: top, on: &canvas)
       var style = plot.overview.style(ribbon: Metrics.rightZoomRibbon, labels: .all, hasBars: false, below: top)
       (style.isOverview, style.terms, style.axisName) = (false, plot.zoom.terms, index == 0 ? nil : "second plot")
       (style.witness, style.backdrop) = (plot.zoom.witness, plot.zoom.backdrop)

@@ -60,11 +60,26 @@ struct Enclosure {
     }
   }
 
-  fileprivate static func draw(_ boxes: [Rect], on paper: Color, _ tag: Tag, _ canvas: inout Canvas) {
-    let outlines = boxes.map { Path.roundedRect($0, radius: 3) }
+  /// The edges of one of its boxes. It has none across an end of the plot beyond which the cut goes on.
+  fileprivate func outline(of box: Rect, on axes: Axes, in story: DrawnRun) -> Path {
+    let (begins, ends) = (story.from < cut.stretch.from, cut.stretch.to < story.to)
+    if begins && ends { return .roundedRect(box, radius: 3) }
+    let (first, last) = (Point(box.minX, box.minY), Point(box.maxX, box.maxY))
+    let sides = [first, last].map { side in
+      [first, last].map { axes.point(along: axes.along($0), across: axes.across(side)) }
+    }
+    if begins { return .polyline(sides[0].reversed() + sides[1]) }
+    if ends { return .polyline(sides[0] + sides[1].reversed()) }
+    return Path(sides.flatMap { Path.polyline($0).elements })
+  }
+
+  fileprivate static func draw(
+    _ boxes: [(area: Rect, outline: Path)], on paper: Color, _ tag: Tag, _ canvas: inout Canvas
+  ) {
+    let tint = canvas.theme.failFill.opacity(0.55).over(paper)
     // Where two overlap, both outlines are seen.
-    for outline in outlines { canvas.fill(outline, canvas.theme.failFill.opacity(0.55).over(paper), tag, in: .ground) }
-    for outline in outlines { canvas.stroke(outline, canvas.theme.fail, width: 1.2, dash: [4, 2.5], tag, in: .ground) }
+    for box in boxes { canvas.fill(.roundedRect(box.area, radius: 3), tint, tag, in: .ground) }
+    for box in boxes { canvas.stroke(box.outline, canvas.theme.fail, width: 1.2, dash: [4, 2.5], tag, in: .ground) }
   }
 }
 
@@ -132,7 +147,9 @@ extension Panel {
   }
 
   func drawEnclosures(on canvas: inout Canvas) {
-    let boxes = enclosures.flatMap { $0.boxes(on: axes, in: story) }
+    let boxes = enclosures.flatMap { enclosure in
+      enclosure.boxes(on: axes, in: story).map { ($0, enclosure.outline(of: $0, on: axes, in: story)) }
+    }
     // Over the grey of an enlargement the tint would be too dark for words.
     Enclosure.draw(
       boxes, on: style.labels == .all ? canvas.theme.paper : style.paper, Tag(.panel, style: "enclosure"), &canvas)
@@ -150,8 +167,8 @@ extension Panel {
     let kinds = Set(enclosures.map { $0.words(naming: nil)[0] })
     let words = kinds.count == 1 ? kinds.joined() : "cut off, at least one way"
     return Page.LegendEntry(words: words, swatchWidth: 20) { canvas, point in
-      Enclosure.draw(
-        [Rect(center: point + Point(10, 0), width: 20, height: 12)], on: canvas.theme.paper, Tag(.legend), &canvas)
+      let box = Rect(center: point + Point(10, 0), width: 20, height: 12)
+      Enclosure.draw([(box, .roundedRect(box, radius: 3))], on: canvas.theme.paper, Tag(.legend), &canvas)
     }
   }
 

@@ -76,12 +76,12 @@ struct EnlargedGist {
     let arranged = fewer.absent.isEmpty ? nil : told.untangled(for: fewer)
     let overview = arranged?.0 ?? told.untangled(for: passage.essentials(in: story))
     let shown = arranged == nil && !story.showsIncidents ? passage : fewer
-    let lanes = overview.order.filter { !shown.absent.contains($0) }
-    let pair = shown.firstRound(of: gist, in: story).flatMap {
-      overview.enlargements(of: $0.thinned(on: lanes, in: overview), beside: shown)
-    }
+    let pair = shown.firstRound(of: gist, in: story).flatMap { overview.enlargements(of: $0, beside: shown) }
     guard let zooms = pair ?? overview.enlargement(of: shown).map({ [$0] }) else { return nil }
-    if let (few, row) = overview.withLanesOfClient {
+    let lanes = overview.order.count - (arranged == nil ? 0 : fewer.absent.count)
+    if let (few, row) = overview.withLanesOfClient
+      ?? overview.withOneFollower(of: zooms[0].frame.order, beside: needed, ofLanes: lanes)
+    {
       (self.overview, bystanders, self.zooms) = (few, row, zooms)
       return
     }

@@ -57,7 +57,14 @@ struct GistStrip {
     terms = Self.terms(of: plain.story, lanes: lanes.count, isEnlarged: !zooms.isEmpty)
     let heard = RoundTicks(among: rest, in: overview, terms: terms)
     let rounds = zooms.isEmpty || !losses.isEmpty ? nil : heard.lines(on: lanes, of: overview)
-    lines = (key + (rounds ?? [])).inOrderOfSending
+    // In a row of crosses, and beside the other lines of its round, one that dies at the very end of a wall would be missed.
+    let crossed = Set(key.filter { $0.fate == .lost(.partition) && $0.messageClass == .append }.map(\.source))
+    let stopped = rounds == nil ? [] : Self.firstAtWalls(between, on: lanes, overview.time, passing: [])
+    let atEnds = between.filter { [overview] in
+      stopped.contains($0.message) && $0.messageClass == .append && !drawn.contains($0.message)
+        && crossed.contains($0.source) && overview.meetsEndOfWall($0) && !overview.runsAmongClients($0, on: lanes)
+    }
+    lines = (key + (rounds ?? []) + atEnds).inOrderOfSending
     ticks = rounds == nil ? heard.adding(losses) : RoundTicks()
   }
 
@@ -191,11 +198,14 @@ extension Overview {
 
   /// Of a message that a wall stops: whether its line would run among the arrows of clients, or its cross merge with the end of the wall.
   func isCrowdedOut(_ arrow: Arrow, on lanes: [NodeID]) -> Bool {
+    runsAmongClients(arrow, on: lanes) || meetsEndOfWall(arrow)
+  }
+
+  fileprivate func meetsEndOfWall(_ arrow: Arrow) -> Bool {
     let (from, to) = (time.position(arrow.start), time.position(arrow.end))
-    return runsAmongClients(arrow, on: lanes)
-      || story.facts.cuts.flatMap { [$0.stretch.from, $0.stretch.to] }.contains {
-        $0 < story.to && (from - 4...to + 2).contains(time.position($0))
-      }
+    return story.facts.cuts.flatMap { [$0.stretch.from, $0.stretch.to] }.contains {
+      $0 < story.to && (from - 4...to + 2).contains(time.position($0))
+    }
   }
 
   func runsAmongClients(_ arrow: Arrow, on lanes: [NodeID]) -> Bool {

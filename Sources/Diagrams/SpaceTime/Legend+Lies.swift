@@ -93,7 +93,7 @@ extension Legend {
           .line(centre + Point(-4.5, -4.5 * sign), centre + Point(4.5, 4.5 * sign)), theme.fail, width: 2.2,
           Tag(.legend, style: "refused"), in: .mark)
       }
-      canvas.stroke(.circle(centre, radius: 7.5), theme.fail, width: 1.5, Tag(.legend), in: .mark)
+      canvas.stroke(.frameOfRefusal(at: centre, half: 7), theme.fail, width: 1.5, Tag(.legend), in: .mark)
     }
   }
 }

@@ -82,27 +82,6 @@ extension Legend {
     }
   }
 
-  /// Counts messages that a plot leaves out, by what they are: "not drawn: 46 answers, 4 requests, 6 to a node that is down".
-  static func entries(counting arrows: [Arrow], opening: String, width: Double) -> [Page.LegendEntry] {
-    let doomed = arrows.contains { $0.fate == .lost(.partition) } ? "that cannot arrive" : "to a node that is down"
-    func kind(_ arrow: Arrow) -> Int {
-      arrow.isDoomed ? 3 : arrow.isLost ? 4 : arrow.isAnswer ? 2 : arrow.messageClass == .ask ? 1 : 0
-    }
-    var seen: Set<Int> = []
-    let messages = Dictionary(grouping: arrows.filter { seen.insert($0.message).inserted }, by: kind)
-    // A proposal, or a step of an election, is no routine.
-    let isRoutine = messages[0, default: []].allSatisfy { $0.messageClass == .append && $0.detail.isEmpty }
-    let rest = isRoutine ? "routine message" : messages.count > 1 ? "other message" : "message"
-    let kinds = [
-      (rest, rest + "s"), ("request", "requests"), ("answer", "answers"), (doomed, doomed), ("lost", "lost"),
-    ]
-    let parts = (isRoutine ? [0, 1, 2, 3, 4] : [1, 2, 3, 4, 0]).compactMap { kind in
-      messages[kind].map { "\($0.count.formattedWithSeparators) \($0.count == 1 ? kinds[kind].0 : kinds[kind].1)" }
-    }
-    let lines = width < 660 || parts.isEmpty ? parts : [parts.joined(separator: ", ")]
-    return lines.map { Page.LegendEntry(words: "\(opening): \($0)", swatchWidth: -7) { _, _ in } }
-  }
-
   /// "no messages, so no lanes: E, F, G".
   static func entry(ofIdleNodesIn story: DrawnRun) -> [Page.LegendEntry] {
     guard !story.idleNodes.isEmpty else { return [] }
@@ -112,7 +91,7 @@ extension Legend {
     return [Page.LegendEntry(words: "\(story.noMessages), so no \(lanes): \(who)", swatchWidth: -7) { _, _ in }]
   }
 
-  /// Counts messages in one number, for a picture whose legend is long enough: "not drawn: the start and 412 messages".
+  /// Counts the messages that a picture leaves out: "not drawn: the start and 412 messages".
   static func entry(counting arrows: [Arrow], besides others: [String], opening: String) -> [Page.LegendEntry] {
     let count = Set(arrows.map(\.message)).count
     let parts = others + (count == 0 ? [] : ["\(count.formattedWithSeparators) \(count == 1 ? "message" : "messages")"])

@@ -68,7 +68,9 @@ enum Legend {
         $0.axes.orientation == .right && $0.story.sparesCrowds && (!$0.style.hasBars || $0.story.isChronicle)
       }
       ? SaidInPlace(panels, on: canvas) : nil
-    if hasRoles, occurs(.up(.follower)), said?.namesRibbons != true {
+    // The legend of a gist has more to say than what is written in its ribbons.
+    let isBrief = panels.contains { $0.story.showsGist && $0.axes.orientation == .down }
+    if hasRoles, occurs(.up(.follower)), said?.namesRibbons != true, !isBrief {
       entries.append(lineEntry(word(.follower), theme))
     }
     // No pill stands on them, and no requests leave them.
@@ -80,16 +82,16 @@ enum Legend {
           canvas.stroke(.line(point, point + Point(5, 0)), theme.ask, width: 3, Tag(.legend), in: .mark)
         })
     }
-    // A story has room for a whole legend; under other plots it leaves out what is written on the ribbons.
+    // A story of all messages has room for a whole legend; under other plots it leaves out what is written on the ribbons.
     let written = Set(
       canvas.items.compactMap { item -> String? in
-        guard item.tag.kind == .roleWord, case .text(let text) = item.shape, text.angle == 0 else { return nil }
+        guard item.tag.kind == .roleWord, case .text(let text) = item.shape, text.angle == 0 || isBrief else {
+          return nil
+        }
         return text.string
       })
     if occurs(.up(.preCandidate)), !written.contains(word(.preCandidate)) {
-      entries.append(
-        ribbonEntry(word(.preCandidate), solid: false, theme, gap: panels[0].style.isOfPostMortem ? nil : 9, angle: -45)
-      )
+      entries.append(ribbonEntry(word(.preCandidate), solid: false, theme, isFaint: true))
     }
     let isOnAndOff = lanes.contains { $0.stretches.contains(where: \.isOnAndOff) }
     let standing = word(.candidate) + (isOnAndOff ? ", on and off" : "")
@@ -140,7 +142,7 @@ enum Legend {
     if marks.contains(where: { $0.kind == .response(succeeded: false) }),
       said?.says("refused", of: .response(succeeded: false)) != true
     {
-      entries.append(refusalEntry(isImported: panels.contains(where: \.story.facts.isImported), theme))
+      entries.append(refusalEntry(panels, theme))
     }
     if marks.contains(where: { $0.kind == .miss }) { entries.append(missEntry(theme)) }
     entries += waitEntries(panels, theme)
@@ -271,16 +273,16 @@ enum Legend {
     }
   }
 
-  /// - Parameter gap: of its hatch; nil for a ribbon that is known by its dashed edges.
+  /// - Parameter isFaint: whether it is known by its dashed edges, and not by a hatch.
   private static func ribbonEntry(
-    _ words: String, solid: Bool, _ theme: Theme, gap: Double? = 5.5, angle: Double = 45
+    _ words: String, solid: Bool, _ theme: Theme, isFaint: Bool = false
   ) -> Page.LegendEntry {
     Page.LegendEntry(words: words, swatchWidth: 14) { canvas, point in
       let area = Path.rect(Rect(minX: point.x, minY: point.y - 7.5, maxX: point.x + 14, maxY: point.y + 7.5))
       canvas.fill(area, solid ? theme.append : theme.askFill, Tag(.legend, style: words), in: .mark)
-      guard let gap else { return canvas.stroke(area, theme.ask, width: 1.2, dash: [3, 2], Tag(.legend), in: .mark) }
+      if isFaint { return canvas.stroke(area, theme.ask, width: 1.2, dash: [3, 2], Tag(.legend), in: .mark) }
       if !solid {
-        let hatch = Hatch(theme.ask.opacity(0.55), width: 1, gap: gap, angle: angle)
+        let hatch = Hatch(theme.ask.opacity(0.55), width: 1, gap: 5.5, angle: 45)
         canvas.add(.hatch(area, hatch), Tag(.legend, style: "hatch"), in: .mark)
         for edge in [point.x, point.x + 14] {
           canvas.stroke(
@@ -322,8 +324,17 @@ enum Legend {
 
   private static func clientEntry(_ theme: Theme) -> Page.LegendEntry { clientEntry("client", theme.client, []) }
 
-  private static func refusalEntry(isImported: Bool, _ theme: Theme) -> Page.LegendEntry {
-    clientEntry("client: \(Wording.refused(isImported: isImported))", theme.fail, [3, 2])
+  /// Under a strip that says "can commit", a refusal needs its reason.
+  private static func refusalEntry(_ panels: [Panel], _ theme: Theme) -> Page.LegendEntry {
+    let facts = panels[0].story.facts
+    let refusals = panels.flatMap(\.marks).filter { $0.kind == .response(succeeded: false) }
+    let areOfOthers =
+      facts.needsLeader && !facts.isImported && facts.dialect.capabilities.hasVotes
+      && !refusals.contains { mark in
+        facts.leaderships.contains { $0.node == mark.node && $0.stretch.holds(at: mark.at) }
+      }
+    let whom = areOfOthers ? " by a node that is not the \(facts.dialect.word(.leader))" : ""
+    return clientEntry("client: \(Wording.refused(isImported: facts.isImported))\(whom)", theme.fail, [3, 2])
   }
 
   private static func missEntry(_ theme: Theme) -> Page.LegendEntry {

@@ -100,8 +100,9 @@ extension DrawnRun {
 
   /// What the story of a ``LongChain`` has to draw. Other signs may lie in its bands, and are counted; so may the mere setting of a timer.
   var instantsOfChain: [Instant] {
-    let clients = localEvents.filter { $1.kind == .request || $1.kind == .response }.map(\.event.time)
-    var instants = bounds + changes + clients
+    // A pill in a band would leave its lane with a copy that it no longer has.
+    let kinds: [EventKind] = [.request, .response] + (showsHoldings ? [.learn] : [])
+    var instants = bounds + changes + localEvents.filter { kinds.contains($1.kind) }.map(\.event.time)
     instants += told.map(\.at) + (chosen ?? []).flatMap { [$0.start, $0.end] }
     // A band must not cut a sign in two.
     let others = drawnInstants.sorted()

@@ -98,8 +98,7 @@ extension Overview {
   /// A passage of one round, and a wider one beside it; nil where the page is too narrow.
   func enlargements(of first: Passage, beside second: Passage) -> [ZoomPanel]? {
     guard halfWidth - time.start >= Self.narrowestEnlargement else { return nil }
-    let isOneRound = Set(second.arrows.filter { !$0.isAnswer }.map(\.start)).count == 1
-    let left = (options.width * (isOneRound ? 0.42 : 0.33)).rounded()
+    let left = (options.width * 0.42).rounded()
     let panels = [
       enlargement(of: first, start: time.start, width: left + 20),
       enlargement(of: second, start: left + time.start, width: options.width),

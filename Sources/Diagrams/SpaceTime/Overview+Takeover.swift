@@ -9,7 +9,7 @@ extension Overview {
   /// In usual latencies: how long before a victory the deposition may lie that has led to it.
   private static let reachOfTakeover: Int64 = 40
 
-  /// The change of leader that follows a deposition, whose cause no lane shows, or else that which ends the longest standstill: the consents that
+  /// Of those that a remark tells, the change of leader that follows a deposition, whose cause no lane shows, or else that which ends the longest standstill: the consents that
   /// make its majority, what sets them off, and the message that deposes. Nil where no leader takes over.
   var takeover: ZoomPanel? {
     let (facts, reach) = (story.facts, story.typicalLatency * Self.reachOfTakeover)
@@ -22,8 +22,10 @@ extension Overview {
           && !facts.leaderships.contains { old.term < $0.term && $0.term < lead.term }
       }.suffix(1)
     }
-    func weight(_ lead: Leadership) -> (Int, Elapsed) {
-      (deposed(before: lead).count, standstills.first { $0.covers(lead.stretch.from) }?.length ?? .zero)
+    func weight(_ lead: Leadership) -> (Int, Int, Elapsed) {
+      let isTold = story.isChronicle || callouts.contains { $0.at == lead.stretch.from }
+      let standstill = standstills.first { $0.covers(lead.stretch.from) }
+      return (isTold ? 1 : 0, deposed(before: lead).count, standstill?.length ?? .zero)
     }
     let leads = facts.leaderships.dropFirst().filter { story.contains($0.stretch.from) && $0.stretch.length > reach }
     guard options.enlargements, options.nodes.isEmpty, let lead = leads.max(by: { weight($0) < weight($1) }) else {

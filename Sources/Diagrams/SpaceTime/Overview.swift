@@ -103,12 +103,7 @@ struct Overview {
     var overview = self
     overview.story.severance = severance
     let leaders = story.facts.leaderships.map(\.node)
-    // Where links flap, a node that leads speaks for its side.
-    let spoken = severance.sides.filter { story.hasFlappingLinks && $0.contains(where: leaders.contains) }.joined()
-    let lanes = story.lanes(among: order, with: []).filter {
-      !spoken.contains($0) || leaders.contains($0) || story.facts.outages.map(\.node).contains($0)
-    }
-    overview.order = severance.arranged(lanes, leaders: leaders)
+    overview.order = severance.arranged(story.lanes(among: order, with: []), leaders: leaders)
     return overview
   }
 
@@ -134,6 +129,26 @@ struct Overview {
       (node == tries.nodes.first ? 0 : node == tries.nodes.last ? 2 : 1, node)
     }
     return narrowed(to: busyLanes(and: tries.nodes).sorted { rank($0) < rank($1) })
+  }
+
+  /// Above an enlargement: the same on the lanes of those who lead, fall, have a remark or are `needed`, and of one follower, whose ticks
+  /// stand for those of all; nil where that leaves nearly as many lanes as it has.
+  ///
+  /// - Parameter enlarged: the lanes below; the follower is one of them, if possible.
+  func withOneFollower(of enlarged: [NodeID], beside needed: Set<NodeID>, ofLanes count: Int) -> (Overview, Bystanders)?
+  {
+    guard options.nodes.isEmpty, !story.isChronicle, story.facts.hasRoles, story.hasRoutineReplies else { return nil }
+    let standing = story.facts.elections.filter { story.contains($0.start) }.flatMap(\.candidates)
+    let busy = busyLanes(and: needed + standing)
+    // One that stands below the others leaves the row of those who are like it on its side of any cut.
+    let below = order.drop { $0 != busy.last }.dropFirst()
+    let all = below + order.reversed().filter { !busy.contains($0) }
+    let followers = all.filter(enlarged.contains) + all
+    // One that misses a message by chance is no sample of them.
+    let missing = Set(arrows.filter(\.isLostByChance).map(\.target))
+    let follower = followers.first { !missing.contains($0) } ?? followers.first
+    let lanes = order.filter { busy.contains($0) || $0 == follower }
+    return lanes.count + 2 <= count ? narrowed(to: lanes) : nil
   }
 
   /// The same on these lanes, with all other nodes in a row below; nil where they cannot stand there.
@@ -392,10 +407,7 @@ struct Overview {
     var y = votes?.draw(from: y + 10, page, on: &canvas) ?? y
     y = LogExcerpt(of: story, width: options.width)?.draw(from: y + 4, page, on: &canvas) ?? y
     y = story.severance.map { LinkMap($0, of: story).draw(from: y + 8, page, on: &canvas) } ?? y
-    // The more there is to tell of incidents, the less of a lecture it bears.
-    let most = story.showsIncidents ? max(8 - remarks.count, 2) : .max
-    y = page.drawNotes(
-      remarks.map(\.text), principles: remarks.principles { $0.count <= most }, from: y + 14, on: &canvas)
+    y = page.drawRemarks(remarks, of: story, from: y + 14, on: &canvas)
     var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend ?? [])
     legend += signs.legend(time, canvas.theme)
     if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }

@@ -75,7 +75,7 @@ extension DrawnRun {
   /// From the head of the vote that elects to that of a later one, in pixels.
   private static let clearOfVictory = 8.0
 
-  fileprivate func changesLane(_ step: NodeStep) -> Bool {
+  func changesLane(_ step: NodeStep) -> Bool {
     nodeEvents[step.node]?.contains { $0.time == step.at && $0.kind == .state } ?? false
   }
 }
@@ -98,7 +98,7 @@ extension Panel {
   /// Thin and pale, with the dash and the head of its kind; grey where colours tell values.
   func pen(behind arrow: Arrow, _ theme: Theme) -> Pen {
     var pen = Pen(arrow, .overview, theme: theme)
-    let color = (usualValue == nil ? pen.color : theme.neutral).opacity(pen.dash.isEmpty ? 0.38 : 0.55)
+    let color = (usualValue == nil ? pen.color : theme.neutral).opacity(pen.dash.isEmpty ? 0.55 : 0.7)
     (pen.color, pen.width, pen.length) = (color.over(style.paper), 0.9, 6.5)
     return pen
   }

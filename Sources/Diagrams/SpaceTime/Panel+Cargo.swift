@@ -67,13 +67,25 @@ extension Panel {
     return ["\(arrow.short): \(term) is newer", "\(arrow.short), \(term)"]
   }
 
-  /// "+ commit 1" on one line of each round whose entries are `placed` as words, where all other words have left room for it.
+  /// "AppendEntries y=2, commit 1" and "y=2, commit 1", for a message with an entry that has the news of a commit too; else none.
+  func wordsWithCommit(of arrow: Arrow) -> [String] {
+    let entry = cargo(of: arrow)
+    guard !story.facts.isImported, !arrow.isDuplicate, !arrow.detail.isEmpty, !entry.isEmpty,
+      let index = newCommit(in: arrow)
+    else { return [] }
+    return ["\(arrow.type) ", ""].map { "\($0)\(entry), \(words(ofCommit: index))" }
+  }
+
+  /// "+ commit 1" on one line of each round whose words have had no room for it, where all other words have left some.
   func drawCommits(
     beside placed: [LabelPlacer.Placement], of requests: [LabelPlacer.Request], with placer: inout LabelPlacer,
     on canvas: inout Canvas
   ) {
     guard !story.facts.isImported, !style.isOverview else { return }
-    var told: Set<NodeStep> = []
+    var told = Set(
+      arrows.map(\.arrow).filter { arrow in
+        placed.contains { $0.message == arrow.message && wordsWithCommit(of: arrow).contains($0.text.string) }
+      }.map(\.departure))
     for label in placed {
       guard let arrow = arrows.first(where: { $0.arrow.message == label.message })?.arrow,
         !told.contains(arrow.departure),

@@ -9,12 +9,12 @@ extension Panel {
   /// A longer command would hide its lane.
   private static let longestEntry = 8
 
-  /// Where the time of a gist runs right and lines have words, a cell wherever a drawn message brings a follower a command. A lane without one would seem to lack
+  /// Where the lines of a gist have words, a cell wherever a drawn message brings a follower a command. A lane without one would seem to lack
   /// the entry: there are none where one has no room, or would stand for several commands.
   static func cells(
     for arrows: [Arrow], beside pills: [PillLayout], _ story: DrawnRun, _ axes: Axes, _ style: Style, _ canvas: Canvas
   ) -> [PillLayout] {
-    guard story.showsGist, axes.orientation == .right, style.labels == .all, style.abdication == nil,
+    guard story.showsGist, style.hasCells, style.labels == .all, style.abdication == nil,
       story.facts.diskFaults.isEmpty
     else { return [] }
     // What overwrites the entry of the headline has words of its own, and what ends a lead the pill of its term.
@@ -23,17 +23,20 @@ extension Panel {
         && $0.end != story.overwritingOfHeadline?.at && !story.deposes($0)
     }.compactMap { arrow in story.commands(storedAt: arrow.arrival).map { (arrow: arrow, commands: $0) } }
     var cells: [PillLayout] = []
+    let height = axes.orientation == .down ? Metrics.pillHeight : 2 * style.ribbon - 2
     func width(_ words: String) -> Double {
       canvas.width(words, size: Metrics.smallSize, weight: .medium) + 2 * Metrics.pillPadding
     }
     func place(_ words: String, on node: NodeID, at center: Point) -> Bool {
-      let rect = Rect(center: center, width: width(words), height: 2 * style.ribbon - 2)
-      guard axes.time.windows.contains(where: { $0.start <= rect.minX && rect.maxX <= $0.end }),
+      let rect = Rect(center: center, width: width(words), height: height)
+      let (near, far) = (axes.along(Point(rect.minX, rect.minY)), axes.along(Point(rect.maxX, rect.maxY)))
+      guard axes.time.windows.contains(where: { $0.start <= near && far <= $0.end }),
         !(pills + cells).contains(where: { $0.rect?.inset(by: -3).touches(rect) ?? false })
       else { return false }
       cells.append(
         PillLayout(
-          node: node, words: words, rect: rect, changes: [], isBracket: false, text: words, value: nil,
+          node: node, words: words, rect: rect, changes: [axes.along(center)], isBracket: false, text: words,
+          value: nil,
           isTossed: false, isEntry: true))
       return true
     }
@@ -58,7 +61,7 @@ extension Panel {
     }
     let words = "has \(first.text)"
     for node in axes.lanes
-    where story.holdsThroughout(node, whatIsStoredAt: bringer.arrival)
+    where axes.orientation == .right && story.holdsThroughout(node, whatIsStoredAt: bringer.arrival)
       && !arrows.contains(where: { $0.source == node || $0.target == node })
     {
       _ = place(words, on: node, at: Point(axes.time.start + 24 + width(words) / 2, axes.across(node)))

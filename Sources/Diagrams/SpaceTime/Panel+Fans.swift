@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Telling
@@ -6,10 +7,12 @@ import Timelines
 // Which messages share a label, and which get theirs first.
 
 extension Panel {
-  /// Whether it is the only line of a request that went to all, or of a leader's first round that has lines to only some of the lanes
-  /// at which it arrives: nobody else would seem to be told.
+  /// Whether it is the only line of a request that went to all; or of a leader's first round, or a phase of a single decree, that has lines
+  /// to only some of the lanes at which it arrives: nobody else would seem to be told.
   func standsForBroadcast(_ arrow: Arrow) -> Bool {
-    guard story.showsKeyMessages, arrow.messageClass == .ask || story.isGreeting(arrow) && arrow.detail.isEmpty,
+    let isPhase = story.showsGist && !story.isDuel && story.dialect.capabilities.has(.decree) && !arrow.isAnswer
+    guard story.showsKeyMessages,
+      isPhase || arrow.messageClass == .ask || story.isGreeting(arrow) && arrow.detail.isEmpty,
       arrow.fate == .received, story.facts.liars.isEmpty, story.timeline.nodes.count > 3
     else { return false }
     func isAlike(_ other: Arrow) -> Bool {
@@ -17,7 +20,7 @@ extension Panel {
     }
     let (sent, drawn) = (story.arrows.filter(isAlike), arrows.map(\.arrow).filter(isAlike))
     let isThinned =
-      arrow.messageClass == .ask
+      arrow.messageClass == .ask && !isPhase
       ? drawn.count == 1 : drawn.count < sent.count { $0.fate == .received && axes.lanes.contains($0.target) }
     return isThinned && !(backdrop.map(\.arrow) + stubs.map(\.arrow)).contains(where: isAlike)
       && Set(sent.map(\.target) + [arrow.source]).count == story.timeline.nodes.count

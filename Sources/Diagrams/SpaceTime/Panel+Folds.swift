@@ -45,14 +45,15 @@ extension Panel {
     if !rounds.isEmpty {
       let count = Set(rounds.map { [$0.start.microseconds, Int64($0.source.index)] }).count
       let kind = Set(rounds.map(\.kindWord)).count == 1 ? rounds[0].kindWord + " " : ""
-      let noun = count == 1 ? "round" : "rounds"
       let senders = Set(rounds.map(\.source))
       let allLead = senders.allSatisfy { node in
         story.facts.leaderships.contains { $0.node == node && $0.stretch.from < fold.to && fold.from < $0.stretch.to }
       }
       let who = allLead ? story.dialect.noun(.leader).many : "nodes"
       let whose = senders.count > 1 ? " of \(Wording.count(senders.count, who, plural: who))" : ""
-      let counted = "\(count.formattedWithSeparators) \(kind)\(noun)\(whose) in \(length)"
+      let counted =
+        count == 1
+        ? "\(length) with one \(kind)round" : "\(count.formattedWithSeparators) \(kind)rounds\(whose) in \(length)"
       // "2 rounds" alone would be a riddle, and single messages among equals are no rounds.
       let areRounds = story.facts.hasRoles || count < rounds.count
       return (kind.isEmpty || !areRounds ? [] : [counted]) + leftOut

@@ -94,7 +94,8 @@ extension Panel {
       // What it brings does not say what a message is called.
       let isCargo = arrows.contains { layout in
         let arrow = layout.arrow
-        let values = arrow.saysDetail || story.showsChains ? [arrow.detail] : []
+        let values =
+          (arrow.saysDetail || story.showsChains ? [arrow.detail] : []) + wordsWithCommit(of: arrow).suffix(1)
         return arrow.message == placement.message
           && (values + [cargo(of: arrow), story.dialect.short(arrow.term)]).contains(placement.text.string)
       }
@@ -260,13 +261,13 @@ extension Panel {
         withTerm: style.labelsWithTerm, carrying: cargo, in: story.dialect)
       // Among the requests of an enlargement a bare "x1" would not be known for an answer.
       let whole = isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : withValue(words, of: arrow)
-      let toAll = standsForBroadcast(arrow) ? whole.prefix(2).map { $0 + " to all" } : []
+      let toAll = standsForBroadcast(arrow) ? whole.prefix(2).filter { $0 != cargo }.map { $0 + " to all" } : []
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
         words: self.words(of: arrow, called: words[0], whereHeld: held) + self.words(ofDeposing: arrow)
           + (decides && !(story.dialect.capabilities.has(.decree) && !cargo.isEmpty)
             ? [tally ?? "\(arrow.short): \(quorum(completedBy: arrow))"] : [])
-          + decisiveWords + toAll + (whole.isEmpty ? words : whole),
+          + decisiveWords + toAll + wordsWithCommit(of: arrow) + (whole.isEmpty ? words : whole),
         segment: layout.visible, half: pen.width / 2, pieces: drawnPieces(layout),
         group: .init(
           messageClass: arrow.messageClass, type: arrow.type,

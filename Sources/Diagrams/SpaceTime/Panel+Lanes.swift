@@ -81,8 +81,8 @@ extension Panel {
       return canvas.stroke(line, theme.ask, width: 3, Tag(.lane, node: name, style: role), in: .lane)
     }
     canvas.fill(area, theme.askFill, Tag(.ribbon, node: name, style: role), in: .lane)
-    // Where both follow each other again and again, the slant of a hatch is not enough to tell them apart.
-    let isFaint = style.isOfPostMortem && role != "candidate"
+    // The slant of a hatch is not enough to tell a candidate from a node that only asks whether it should stand.
+    let isFaint = role != "candidate"
     let hatch = Hatch(
       theme.ask.opacity(isFaint ? 0.15 : 0.55), width: 1, gap: role == "candidate" ? 5.5 : 9,
       angle: role == "candidate" ? 45 : -45)
@@ -355,5 +355,10 @@ extension Path {
   static func cross(in box: Rect) -> Path {
     let arms = [(box.minY, box.maxY), (box.maxY, box.minY)].map { Path.line(Point(box.minX, $0), Point(box.maxX, $1)) }
     return Path(arms.flatMap(\.elements))
+  }
+
+  /// The square round the cross of a message that its receiver refuses. A ring round a cross is a crash with a quick restart.
+  static func frameOfRefusal(at centre: Point, half: Double) -> Path {
+    .roundedRect(Rect(center: centre, width: 2 * half, height: 2 * half), radius: 1.5)
   }
 }

@@ -101,6 +101,10 @@ extension Panel {
   /// The pen of its kind, as broad as the message matters among the others.
   func pen(for layout: ArrowLayout, _ theme: Theme) -> Pen {
     var pen = Pen(layout.arrow, penWeight, theme: theme)
+    // Black and bold is the news of a decision; the steps of a leader's protocol must not outweigh its votes.
+    if penWeight == .gist, layout.arrow.messageClass == .other, story.showsGist, story.facts.decided.isEmpty {
+      (pen.color, pen.labelWeight) = (theme.muted, .medium)
+    }
     // Dashed and grey, it would be taken for a refusal.
     if penWeight != .overview, tellsDecision(layout.arrow) {
       (pen.color, pen.dash) = (theme.ink, pen.dash == Pen.dashOfOther ? [] : pen.dash)
@@ -198,7 +202,8 @@ extension Panel {
         Tag(isBlocked ? .blockedCross : .lostCross, message: message), on: &canvas)
     }
     if layout.arrow.fate == .lost(.refused), let cross = layout.cross {
-      canvas.stroke(.circle(cross.at, radius: 7.5), canvas.theme.fail, width: 1.5, Tag(.decoration), in: .mark)
+      let frame = Path.frameOfRefusal(at: cross.at, half: 7)
+      canvas.stroke(frame, canvas.theme.fail, width: 1.5, Tag(.decoration), in: .mark)
     }
     if let end = layout.unknownEnd {
       canvas.text(

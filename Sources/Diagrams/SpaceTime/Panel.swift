@@ -55,6 +55,9 @@ struct Panel {
     /// How far behind the end of the axis signs and words may stand, in pixels.
     var overhang = 0.0
 
+    /// Whether followers have cells for the commands that they store.
+    var hasCells = true
+
     /// Which changes of term have a pill.
     var terms = Terms.all
 

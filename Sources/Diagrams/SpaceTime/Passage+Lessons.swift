@@ -39,8 +39,11 @@ extension Passage {
     let reports = arrived.filter { $0.messageClass == .yes && !$0.detail.isEmpty && $0.end <= end && !isLate($0) }
     let report =
       reports.contains(where: tale.contains) ? [] : reports.filter { $0.departure == outbidding.first?.arrival }
-    let passage = Passage(
-      window: ZoomWindow(from: start, to: end), arrows: (tale + outbidding.prefix(1) + report).inOrderOfSending)
+    // The next ballot has the lines that end a ribbon and bring a pill, unless they would cross that report.
+    let witnesses = tale.map(\.target).filter { !rivals.contains($0) }
+    let asks = arrived.filter { $0.messageClass == .ask && $0.end <= end && witnesses.contains($0.target) }
+    let others = report.isEmpty ? outbidding + asks.filter { !tale.contains($0) } : outbidding.prefix(1) + report
+    let passage = Passage(window: ZoomWindow(from: start, to: end), arrows: (tale + others).inOrderOfSending)
     return passage.withSenders(and: rivals, in: story)
   }
 

@@ -79,10 +79,15 @@ struct Passage {
             && isAnswered($0)
         }
     }
+    // A node that answers anything has a lane, and there a cell for the entry.
+    func fillsCell(_ arrow: Arrow) -> Bool {
+      arrow.messageClass == .append && !arrow.detail.isEmpty && !story.dialect.capabilities.has(.decree)
+        && story.facts.diskFaults.isEmpty && arrows.contains { $0.isAnswer && $0.source == arrow.target }
+    }
     var passage = self
     passage.arrows.removeAll { arrow in
       !arrow.isAnswer && arrow.fate == .received && !isAnswered(arrow) && !story.deposes(arrow)
-        && !isAnsweredWhenRepeated(arrow)
+        && !isAnsweredWhenRepeated(arrow) && !fillsCell(arrow)
         && arrows.contains {
           $0.source == arrow.source && $0.start == arrow.start && $0.type == arrow.type && isAnswered($0)
         }
@@ -185,18 +190,9 @@ struct Passage {
     var passage = self
     passage.arrows = (election.arrows.filter { !arrows.contains($0) } + arrows).sorted { $0.start < $1.start }
     passage = passage.withoutUnanswered(in: story)
-    // It matters whom the first round reaches of those who vote later.
-    let reached = first.arrows.filter { arrow in election.arrows.contains { $0.source == arrow.target } }
+    // It matters whom the first round reaches of those who answer later.
+    let reached = first.arrows.filter { arrow in (election.arrows + arrows).contains { $0.source == arrow.target } }
     (passage.window.from, passage.arrows) = (first.window.from, reached + passage.arrows)
-    return passage
-  }
-
-  /// Of a first round from an outer lane, whose lines would be a bundle: those to the nearest lane, and to the nodes at which remarks stand.
-  func thinned(on lanes: [NodeID], in overview: Overview) -> Passage {
-    var passage = self
-    passage.arrows.removeAll { arrow in
-      abs(lanes.way(of: arrow)) > 1 && !overview.callouts.contains { $0.node == arrow.target }
-    }
     return passage
   }
 

@@ -12,7 +12,7 @@ struct PassageForm {
 
   /// Nil where the network is cut, or where a remark, an outage, a client, an election or a loss by chance lies outside the enlargement,
   /// but for an aftermath; or a client in a tear; or where nobody can write to the end, long after it.
-  init?(_ zoom: ZoomPanel, under overview: Overview, _ bystanders: Bystanders?, in whole: DrawnRun) {
+  init?(_ zoom: ZoomPanel, under overview: Overview, in whole: DrawnRun) {
     let (facts, shown) = (whole.facts, zoom.shown.from...zoom.shown.to)
     let changes = (facts.elections.map(\.start) + facts.leaderships.map(\.stretch.from)).filter(overview.story.contains)
     let told = overview.callouts.filter { !$0.isAftermath }
@@ -29,7 +29,10 @@ struct PassageForm {
       whole.arrows.allSatisfy({ !$0.isLost || $0.isDoomed || zoom.arrows.contains($0) }),
       let limited = overview.limited(to: zoom.part, on: zoom.frame.time)
     else { return nil }
-    (self.overview, self.zoom, self.bystanders, self.whole) = (limited, zoom, bystanders, whole)
+    let absent = Set(overview.order).subtracting(zoom.frame.order)
+    // A row for one node would take the room of its lane.
+    bystanders = absent.count > 1 ? Bystanders(absent, below: zoom.frame.order, of: overview.story) : nil
+    (self.overview, self.zoom, self.whole) = (limited, zoom, whole)
   }
 
   /// Those with neither a lane nor a place in the row below: the overview would have had them.

@@ -203,7 +203,12 @@ private struct Pins {
       let isOnLane = obstacles.solids.near(reach).contains { bears($0.bounds) }
       // On a ribbon it is dark on dark, and hides where that ends.
       let isOnRibbon = obstacles.solids.near(reach).contains { bears($0.bounds) && !isLine($0.bounds) }
-      guard abs(pin.offset) > 33 else { return worthOfLevel * (isOnRibbon ? 4 : isOnLane ? 2 : 1) + crowding }
+      // Between lanes its beak would point at a line that passes before its target.
+      let ahead = Segment(pin.centre, pin.centre + axes.point(along: pin.offset - 5 * pin.facing, across: 0))
+      let isBarred = !isOnLane && lines.contains { OrientedBox(ahead.bounds.inset(by: -0.5)).isTouched(by: $0) }
+      guard abs(pin.offset) > 33 else {
+        return worthOfLevel * (isOnRibbon || isBarred ? 4 : isOnLane ? 2 : 1) + crowding
+      }
       // From afar its beak must have nothing else to point at.
       let way = Segment(pin.centre, pin.centre + axes.point(along: pin.offset - 16 * pin.facing, across: 0))
       let between = obstacles.solids.near(way.bounds.inset(by: -1)).filter { !bears($0.bounds) } + texts

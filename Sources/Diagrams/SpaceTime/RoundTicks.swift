@@ -8,6 +8,9 @@ struct RoundTicks {
   /// Empty where repeats are few enough for lines.
   private(set) var arrows: [Arrow]
 
+  /// Those that have no tick because a pill stands where they arrive; they may be lines.
+  private var atPills: [Arrow] = []
+
   /// Whether what a cut stops is a cross, as at a wall.
   private var hasCrosses = false
 
@@ -42,16 +45,19 @@ struct RoundTicks {
     let pills = (terms == .all ? story.nodeEvents : [:]).mapValues { events in
       // Without terms, who only follows another node than before has no pill for that.
       let states = events.filter { $0.kind == .state }
-      let changes = zip([nil] + states, states).filter { $0?.role != $1.role || $1.term.isKnown }.map(\.1.time)
+      let changes = zip([nil] + states, states).filter { $1.term.isKnown ? $0?.term != $1.term : $0?.role != $1.role }
+        .map(\.1.time)
       return [time.start] + changes.filter(story.contains).map(time.position)
     }
-    self.arrows = arrows.filter { arrow in
-      let place = time.position(arrow.landing)
-      return arrow.messageClass == .append && arrow.fate == .received && !arrow.isDuplicate
-        && story.contains(arrow.landing)
-        && pills[arrow.target]?.contains { abs($0 - place) < Metrics.pillMinimumWidth / 2 + 3 } != true
+    func isAtPill(_ arrow: Arrow) -> Bool {
+      pills[arrow.target]?.contains { abs($0 - time.position(arrow.landing)) < Metrics.pillMinimumWidth / 2 + 3 }
+        == true
+    }
+    let heard = arrows.filter { arrow in
+      arrow.messageClass == .append && arrow.fate == .received && !arrow.isDuplicate && story.contains(arrow.landing)
         && !story.reachesLeader(arrow) && !(story.showsIncidents && story.findsPaused(arrow))
     }
+    (self.arrows, atPills) = (heard.filter { !isAtPill($0) }, heard.filter(isAtPill))
   }
 
   /// The same with a tick for each of these messages too, whatever they are.
@@ -67,7 +73,7 @@ struct RoundTicks {
     return ticks
   }
 
-  /// Its messages as lines, which say who sends: where each joins two lanes that stand side by side, and rounds stand apart. Without those that have
+  /// Its messages as lines, which say who sends: where lanes are three, or each joins two that stand side by side, and rounds stand apart. Without those that have
   /// left before the plot begins; nil where they are better ticks.
   func lines(on lanes: [NodeID], of overview: Overview) -> [Arrow]? {
     let lines = arrows.filter { overview.story.contains($0.start) }
@@ -76,10 +82,15 @@ struct RoundTicks {
       return zip(places, places.dropFirst()).count { $1 - $0 < Self.leastBetweenLines } * 4 < places.count
     }
     let areNear = lines.allSatisfy {
-      abs(lanes.way(of: $0)) == 1 && $0.fate == .received && $0.wait == .zero
+      (lanes.count <= 3 || abs(lanes.way(of: $0)) == 1) && $0.fate == .received && $0.wait == .zero
         && !overview.story.piercesWall($0, among: lanes)
     }
-    return areApart && areNear && !lines.isEmpty ? lines : nil
+    // A pill that a round brings has its line too.
+    let bringing = atPills.filter { arrow in
+      overview.story.contains(arrow.start) && arrow.wait == .zero && overview.story.changesLane(arrow.arrival)
+        && lanes.contains(arrow.source) && !overview.story.piercesWall(arrow, among: lanes)
+    }
+    return areApart && areNear && !lines.isEmpty ? lines + bringing : nil
   }
 
   /// - Parameter sent: by one node, in order of time.

@@ -44,6 +44,7 @@ struct Signs {
     func isNeedless(_ sign: Sign) -> Bool {
       sign.kind == .violation && repeats.contains(sign.step)
         || sign.kind == .decision && (story.equivocates(in: sign.step) || story.sparesCrowds && story.isLiar(sign.node))
+        || story.isOutshoneByCommit(sign)
         || sign.kind == .response(succeeded: true) && echoes.contains(sign.source)
     }
     needless = all.filter(isNeedless)
@@ -180,6 +181,12 @@ extension DrawnRun {
 
   /// A chronicle tells of no step.
   func isMarked(_ milestone: Milestone) -> Bool { dialect.milestones[milestone.rank].isMarked && !isChronicle }
+
+  /// Whether it is the step by which a leader is established, in a gist that has the sign of a commit at the same place.
+  fileprivate func isOutshoneByCommit(_ sign: Sign) -> Bool {
+    guard showsGist, case .milestone(let rank) = sign.kind, dialect.milestones[rank].establishes else { return false }
+    return facts.commitments.contains { $0.node == sign.node && $0.at == sign.at }
+  }
 
   /// Whether it is a sign that each message leaves, of a disk or a clock, and its message is not among the key messages that are drawn.
   /// Or, in a gist of many lanes, a suspicion beside those of which remarks tell.

@@ -31,7 +31,13 @@ struct StoryEnds {
       let deeds = Self.deeds(after: story.to, in: whole)
       let isSilent = !whole.arrows.contains { $0.end > story.to }
       let counted = isSilent ? "\(story.noMessages) in the last \(whole.to - story.to)" : "\(length): \(messages)"
-      after = (deeds.isEmpty ? [] : ["\(length): \(deeds.joined(separator: ", "))"]) + [counted, length]
+      let asked = whole.facts.hasRoles ? 0 : whole.facts.requests.count { $0.at > story.to }
+      let all = (asked == 0 ? [] : [Wording.count(asked, "more request")]) + deeds
+      // As many as have room, and that there are others.
+      let lists = all.indices.reversed().map { last in
+        all[...last].joined(separator: ", ") + (last == all.count - 1 ? "" : ", and more")
+      }
+      after = lists.map { "\(length): \($0)" } + [counted, length]
     }
   }
 
@@ -45,7 +51,10 @@ struct StoryEnds {
       ? "\(Wording.word(commands)) \(isFirst ? "" : "more ")commands are"
       : isFirst ? "a command is" : "another command is"
     let told = whole.caption.callouts.filter { $0.at > end }.map { callout in
-      let strong = callout.text.spans.filter(\.isStrong).map(\.text).joined()
+      var strong = callout.text.spans.filter(\.isStrong).map(\.text).joined()
+      if ["All ", "Every ", "Both "].contains(where: strong.hasPrefix) {
+        strong = strong.prefix(1).lowercased() + strong.dropFirst()
+      }
       let isCommit = whole.facts.commitments.contains { $0.at == callout.at }
       let words = isCommit ? "\(commits) committed" : strong + (callout.standsForOthers ? ", and is not the last" : "")
       return (at: callout.at, words: words)
@@ -88,6 +97,21 @@ struct StoryEnds {
 }
 
 extension DrawnRun {
+  /// Signs that are so many latencies apart have a tear between them.
+  private static let latenciesOfTear: Int64 = 2
+
+  /// The story of a ``LongChain`` up to its last line, its last fault and the step of its headline, where only single signs follow, each between
+  /// two tears: the band below tells of those. Nil where they are fewer than three, or the headline is about no single step.
+  var withoutShreddedEnd: DrawnRun? {
+    guard !keepsEnds, let focus = caption.focus, let line = chosen?.map(\.end).max() else { return nil }
+    let needed = facts.faults.map(\.from) + facts.detections.map(\.at) + facts.decided.map(\.at) + [focus]
+    let last = needed.filter(contains).reduce(line, max)
+    let later = (drawnInstants + told.map(\.at)).filter { $0 > last && $0 < to }.sorted()
+    let gaps = zip([last] + later, later).filter { $1 - $0 > typicalLatency * Self.latenciesOfTear }
+    guard gaps.count >= 3 else { return nil }
+    return part(from: from, to: gaps[0].0 + Elapsed(microseconds: typicalLatency.microseconds / 2))
+  }
+
   /// How many entries that clients have asked for are committed at such instants.
   func commands(committed fits: (Instant) -> Bool) -> Int {
     facts.commitments.count { fits($0.at) && isCommand($0) }

@@ -30,7 +30,7 @@ enum StoryFlaws {
     let broken = panel.pills.reduce(0) { $0 + panel.lines(behind: $1) }
     // A bold line that cuts another one makes a knot.
     let crossings = panel.arrows.reduce(0) { $0 + $1.bridges.count * ($1.arrow.messageClass == .yes ? 3 : 1) }
-    let barePills = panel.style.terms == .all ? 0 : 12
+    let barePills = (panel.style.terms == .all ? 0 : 12) + (panel.style.hasCells ? 0 : 10)
     return Double(
       5 * (broken + panel.linesOverClients) + 3 * panel.mergedLines + 2 * panel.clashingHeads + crossings + barePills)
   }
@@ -89,6 +89,9 @@ extension Panel {
         ? $0.visible.length(inside: rect) > 2 : $0.visible.length(inside: rect.inset(by: -air)) > 0
     }
   }
+
+  /// Whether a line runs behind a cell, whose node then seems to pass it on.
+  var hasMisleadingCell: Bool { pills.contains { $0.isEntry && lines(behind: $0, air: -PillLayout.rim) > 0 } }
 
   /// Whether a node that neither stands nor leads has a pill that misleads: a line runs behind it, so that the node seems to pass that
   /// on, or it hides a head; or the message that brings its term is not drawn.

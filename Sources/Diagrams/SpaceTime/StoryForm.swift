@@ -22,6 +22,8 @@ struct StoryForm {
   private static let leastLabelled = (usual: 75, narrow: 85, gist: 66)
   /// Pixels between two remarks in the margin: a blank line where the plot is long enough, so that they are not read as one paragraph.
   private static let betweenNotes = (usual: 17.0, least: 8.0)
+  /// A remark and its principle are short up to so many.
+  private static let mostLinesInMargin = 6
   /// Two rounds from all to all among four nodes have more messages, and some line is near the end of another in any case.
   private static let mostEasedAmongFour = 16
   /// Pixels between two lanes that the name of a message cannot have: ribbons, heads and air.
@@ -51,7 +53,8 @@ struct StoryForm {
   private static func scene(
     of part: DrawnRun, in whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas, isForced: Bool
   ) -> Scene? {
-    let story = (part.from == whole.from ? whole.endOfSilence : nil).map { part.part(from: $0, to: part.to) } ?? part
+    let begun = (part.from == whole.from ? whole.endOfSilence : nil).map { part.part(from: $0, to: part.to) } ?? part
+    let story = (options.enlargements ? begun.withoutShreddedEnd : nil) ?? begun
     if !isForced {
       let isCut = story.facts.cuts.contains { $0.stretch.from < story.to && $0.stretch.to > story.from }
       guard story.nodes.count <= SpaceTimeFigure.mostStoryLanes, !isCut, !story.hasBurstOfRequests else { return nil }
@@ -126,14 +129,12 @@ struct StoryForm {
     }
     bottom = LogExcerpt(of: story, width: options.width)?.draw(from: bottom + 18, page, on: &canvas) ?? bottom
     if !plan.grid.hasMargin, !callouts.isEmpty {
-      bottom = page.drawNotes(callouts.map(\.text), principles: callouts.principles(), from: bottom + 26, on: &canvas)
+      bottom = page.drawRemarks(callouts, of: story, from: bottom + 26, on: &canvas)
     }
     let pale = Set(panels.flatMap(\.backdrop).map(\.arrow.message))
-    let leftOut =
-      story.chosen == nil
-      ? Legend.entries(
-        counting: spared.filter { !pale.contains($0.message) }, opening: "not drawn", width: options.width)
-      : Legend.entry(counting: spared, besides: leftOut(besideChainIn: panels), opening: "not drawn")
+    let leftOut = Legend.entry(
+      counting: spared.filter { !pale.contains($0.message) },
+      besides: story.chosen == nil ? [] : leftOut(besideChainIn: panels), opening: "not drawn")
     bottom = page.drawLegend(
       Legend.entries(panels, on: canvas) + leftOut + Legend.entry(ofIdleNodesIn: story), from: bottom + 20, on: &canvas)
     let account = story.account(of: panels, with: plan.columns.flatMap(\.arrows))
@@ -195,6 +196,10 @@ struct StoryForm {
       let other = Panel(run, axes: eased, style: style, arrows: column.arrows, area: area, canvas: canvas)
       // Some lanes have moved closer, which must not cost many words.
       if other.letters(on: canvas) * 6 >= panel.letters(on: canvas) * 5 { (axes, panel) = (eased, other) }
+    }
+    if panel.hasMisleadingCell {
+      style.hasCells = false
+      panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
     }
     if story.showsGist, plan.columns.count == 1, panel.hasMisleadingPill {
       style.terms = .ofCandidates
@@ -289,7 +294,8 @@ struct StoryForm {
     var isBent: Bool { tie.count > 2 }
   }
 
-  /// The remarks of the margin; those of one instant are one paragraph. A principle stands where it bends no tie, and makes the picture hardly longer.
+  /// The remarks of the margin; those of one instant are one paragraph. A principle stands where it bends no tie, and makes the picture hardly longer;
+  /// one that is an aside only where it moves no remark.
   private func sideNotes(
     _ callouts: [Callout], _ panel: Panel, _ page: Page, x: Double, _ canvas: Canvas
   ) -> [SideNote] {
@@ -302,10 +308,15 @@ struct StoryForm {
       return Self.stacked(callouts, texts, below, beside: panel, x: x)
     }
     let plain = notes(with: [:])
-    let lowest =
-      max(plain.last?.bottom ?? 0, panel.axes.time.end) + (story.showsIncidents ? 2.5 : 5) * Metrics.noteLeading
-    let principles = callouts.principles { principles in
-      zip(notes(with: principles), plain).allSatisfy { (!$0.isBent || $0.tie == $1.tie) && $0.bottom <= lowest }
+    let rule = Principles(of: story)
+    let lowest = max(plain.last?.bottom ?? 0, panel.axes.time.end) + (rule.areAside ? 1 : 5) * Metrics.noteLeading
+    let principles = rule.chosen(for: callouts) { index, principle in
+      texts[index].count + page.lines(ofPrinciple: principle, width: page.right - x, canvas: canvas).count
+        <= Self.mostLinesInMargin
+    } where: { principles in
+      zip(notes(with: principles), plain).allSatisfy {
+        (rule.areAside ? $0.position == $1.position : !$0.isBent || $0.tie == $1.tie) && $0.bottom <= lowest
+      }
     }
     return notes(with: principles)
   }

@@ -96,7 +96,7 @@ struct StoryPlan {
     let spare = story.showsKeyMessages ? nil : Folding(story, minimumRepeats: 3)
     var ways = spare.flatMap { $0.arrows.count <= few ? [way($0, single[0])] : nil } ?? []
     // A long duel among many is a thicket, and has a strip of its own.
-    let most = story.isDuel && story.showsGist && order.count > 5 ? 2 * few : SpaceTimeFigure.mostStoryArrows
+    let most = story.isDuel && order.count > 4 ? few * 3 / 2 : SpaceTimeFigure.mostStoryArrows
     guard all.arrows.count <= (isForced ? SpaceTimeFigure.mostArrows : most) else { return ways }
     if story.showsGist, !all.arrows.isEmpty {
       ways = single.flatMap { self.ways(for: story, orders, $0, hasRemarks: hasRemarks) }.sorted {
@@ -146,7 +146,10 @@ struct StoryPlan {
       return isFixed ? [(given, 0)] : LaneOrder.choices(for: story, given, arrows: arrows, votes: voteCosts)
     }
     var (spared, choices) = (Set<Arrow>(), orders(without: []))
-    let idle = story.nodes.count > 5 || arrows.count > 2 * few ? idleRequests(among: arrows, in: story) : []
+    // Of a single ballot, a reader holds the two broadcasts against each other.
+    let isOneBallot = story.dialect.capabilities.has(.decree) && story.facts.elections.count == 1
+    let maySpare = story.nodes.count > 5 && !isOneBallot || arrows.count > 2 * few
+    let idle = maySpare ? idleRequests(among: arrows, in: story) : []
     let knots = idle.isEmpty ? 0 : LaneOrder.knots(of: arrows, in: story, choices[0].order)
     if knots > 0 {
       // A node whose request is spared seems not to be asked: that has to be worth more than one crossing.

@@ -50,7 +50,7 @@ struct StripForm {
     leftOut = Legend.entry(
       counting: rest, besides: plain.story.endsLeftOut(of: whole),
       opening: Self.opening(of: plain, isEnlarged: !zooms.isEmpty))
-    if zooms.count == 1, votes == nil { alone = PassageForm(zooms[0], under: overview, bystanders, in: whole) }
+    if zooms.count == 1, votes == nil { alone = PassageForm(zooms[0], under: overview, in: whole) }
   }
 
   func scene(_ canvas: Canvas) -> Scene {

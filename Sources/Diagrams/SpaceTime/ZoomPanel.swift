@@ -350,12 +350,18 @@ struct ZoomPanel {
     ).map { $0.map(\.string).joined() }
   }
 
+  /// Whether its caption has room for more than how much it is enlarged.
+  private var isWide: Bool { frame.time.end - frame.time.start > 210 }
+
   /// "enlarged 15 times", what is left out, and how exact the stamps are where the slopes of arrows depend on it.
   private func words(_ overview: RightFrame) -> String {
+    // One of two side by side says who is left out only where the row above does not.
+    let isUnsaid = part.showsGist && omitted.isEmpty && overview.order != frame.order && isWide
+    let omitted = isUnsaid ? Self.nodes(of: part, without: frame.order) : omitted
     let words =
       (subject.map { $0 + ": " } ?? "") + frame.time.enlargement(of: overview.time)
       + (part.showsKeyMessages && !arrows.isEmpty && abdication == nil && !part.isChronicle
-        && frame.time.end - frame.time.start > 210
+        && isWide
         ? ", key messages only" : "")
       + (witness.map { ", " + part.viewpoint(of: $0) } ?? "")
       + (omitted.isEmpty ? "" : ", without " + omitted.joined(separator: " and "))
