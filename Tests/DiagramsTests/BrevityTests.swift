@@ -39,7 +39,8 @@ struct BrevityTests: SpaceTimeCases {
       let standing = Set(run.events.filter { $0.kind == .state && $0.role == .candidate }.map(\.node))
       let above = nodes(in: overview(of: scene)).lanes
       #expect(above.count <= standing.count + 2, "\(call)")
-      let followers = above.filter { name in !standing.contains { run.name($0) == name } }
+      let asked = run.events.filter { $0.kind == .request }.map(\.node)
+      let followers = above.filter { name in !standing.union(asked).contains { run.name($0) == name } }
       #expect(followers.allSatisfy { name in nodes(in: scene).lanes.count { $0 == name } > 1 }, "\(call)")
     }
   }

@@ -159,7 +159,7 @@ import Timelines
     #expect(found.headline == "A crashes before it commits x+=1; B finishes it")
     #expect(
       found.story.contains(
-        "262 ms: **B finishes x+=1**, 162 ms after A was asked; by then all three nodes hold it, though A is down. Its client has no answer."
+        "262 ms: **B finishes x+=1**, 162 ms after A was asked; by then all three nodes hold it, though A is down. A’s client has no answer."
       ))
   }
 

@@ -62,9 +62,10 @@ struct LogExcerpt {
     }
     let cells = cells(max(first - 1, last - mostCells + 1, 1)...last, of: node, at: instant, story).map { cell in
       guard copies.contains(cell.index) else { return cell }
-      let isCopy = cell.index > first
-      return Cell(
-        index: cell.index, entry: cell.entry, isVain: isCopy, words: isCopy ? "repeat, skipped" : "takes effect")
+      // A repeat stays in the log, and must not look like an entry that is overwritten.
+      return cell.index > first
+        ? Cell(index: cell.index, entry: cell.entry, words: "repeat, skipped")
+        : Cell(index: cell.index, entry: cell.entry, isVain: false, words: "takes effect")
     }
     return [("\(story.name(of: node, within: 16))’s log when it answers", cells)]
   }

@@ -256,9 +256,13 @@ extension Panel {
       let decisiveWords =
         (style.isOverview || arrows.count <= 8 ? decisive : nil)?.words(of: arrow, on: axes.lanes, style) ?? []
       let tally = tallies[arrow.message].map { "\(arrow.type): \($0)" }
+      // A pre-vote asks about a later term than the one that it carries.
+      let isPreVote =
+        arrow.messageClass == .ask
+        && story.facts.preCandidacies.contains { $0.node == arrow.source && $0.start == arrow.start }
       let words = arrow.words(
         target: story.timeline.name(arrow.target), tellsLoss: tellsLoss, isEvident: isEvident,
-        withTerm: style.labelsWithTerm, carrying: cargo, in: story.dialect)
+        withTerm: style.labelsWithTerm && (!isPreVote || story.facts.isImported), carrying: cargo, in: story.dialect)
       // Among the requests of an enlargement a bare "x1" would not be known for an answer.
       let whole = isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : withValue(words, of: arrow)
       let toAll = standsForBroadcast(arrow) ? whole.prefix(2).filter { $0 != cargo }.map { $0 + " to all" } : []

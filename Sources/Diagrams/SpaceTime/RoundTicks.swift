@@ -85,6 +85,8 @@ struct RoundTicks {
       (lanes.count <= 3 || abs(lanes.way(of: $0)) == 1) && $0.fate == .received && $0.wait == .zero
         && !overview.story.piercesWall($0, among: lanes)
     }
+    // Among the arrows of clients they would leave no room for their words.
+    guard !lines.contains(where: { overview.runsAmongClients($0, on: lanes) }) else { return nil }
     // A pill that a round brings has its line too.
     let bringing = atPills.filter { arrow in
       overview.story.contains(arrow.start) && arrow.wait == .zero && overview.story.changesLane(arrow.arrival)

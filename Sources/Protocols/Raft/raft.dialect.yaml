@@ -23,9 +23,9 @@ principles:
   pre-vote: It raises its term only once a majority would vote for it.
   candidacy: A new term gives every voter a new vote.
   tie: "No vote is taken back: only the next timeout ends the deadlock."
-  victory: A candidate counts its own vote. Nobody votes twice, so only one wins a term.
+  victory: A candidate counts its own vote. Nobody votes twice in a term, so only one wins it.
   overlap: A majority is in a higher term, and takes no more entries from the old leader.
-  deposition: "A higher term always wins, whoever brings it."
+  deposition: "A higher term deposes a leader, whoever brings it."
   resignation: A leader checks now and then that a majority still answers.
   succession: A follower stands when its election timer runs out without a heartbeat.
   tolerance: "A majority is enough: nobody waits for the others."

@@ -128,6 +128,9 @@ struct Story {
     if isOfColdStart(remark, under: headline) { return true }
     if headline is OneElection || headline is ElectedWithoutOne || headline is ElectedDespiteLosses { return false }
     let fault = facts.faults.isEmpty ? facts.requests.first?.at : firstFault
+    if let step = (remark.sentence as? TakesStep)?.milestone, facts.dialect.milestones[step.rank].establishes {
+      return needsExplaining && facts.leaderships.count > 1 && step.at < firstFault && !(headline is TakesStep)
+    }
     guard let fault, let first = facts.elections.first, let victory = episodes.victory(in: first), victory.at < fault,
       remark.at <= victory.at, facts.leaderships.first?.term == first.term, facts.begin == .zero
     else { return false }

@@ -96,7 +96,8 @@ struct Proposes: RemarkOnMessage {
     guard let own = proposal.own, own != value else { return "." }
     if let reporter = proposal.reporter {
       let who =
-        "\(proposal.earlier == nil ? "" : "it and ")\(words.name(reporter)) \(proposal.earlier == nil ? "has" : "have")"
+        proposal.earlier == nil
+        ? "\(words.name(reporter)) has" : "\(words.name(proposal.node)) and \(words.name(reporter)) have"
       return ", not \(words.value(own)): \(who) accepted \(words.value(value))."
     }
     let why = proposal.earlier.map { ": it had accepted \(words.value(value)) itself\(words.era("in", $0))" } ?? ""

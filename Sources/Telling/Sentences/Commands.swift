@@ -33,7 +33,8 @@ struct CommandCommitted: RemarkOnMessage {
     let down = commitment.downHolders
     let late = down.isEmpty ? "" : ", though \(words.list(down)) \(down.count == 1 ? "is" : "are") down"
     // Who was asked is gone, and nobody else knows the client.
-    let silence = isInherited && request.answered == nil ? " Its client has no answer." : ""
+    let client = "\(words.possessive(request.attempts[0].node)) client"
+    let silence = isInherited && request.answered == nil ? " \(client) has no answer." : ""
     if let answer {
       let share = Wording.share(answer.quorum.members.count, of: nodes.number)
       let gift = "\(words.possessive(answer.voter)) answer gives \(words.name(commitment.node)) \(share). "
