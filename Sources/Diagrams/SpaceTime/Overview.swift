@@ -131,8 +131,8 @@ struct Overview {
     return narrowed(to: busyLanes(and: tries.nodes).sorted { rank($0) < rank($1) })
   }
 
-  /// Above an enlargement: the same on the lanes of those who lead, fall, have a remark or are `needed`, and of one follower, whose ticks
-  /// stand for those of all; nil where that leaves nearly as many lanes as it has.
+  /// Above an enlargement: the same on the lanes of those who lead, stand, fall, have a remark or are `needed`, and of one follower, which
+  /// stands for all; nil where that does not save two of the `count` lanes that would else be drawn.
   ///
   /// - Parameter enlarged: the lanes below; the follower is one of them, if possible.
   func withOneFollower(of enlarged: [NodeID], beside needed: Set<NodeID>, ofLanes count: Int) -> (Overview, Bystanders)?

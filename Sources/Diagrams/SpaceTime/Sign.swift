@@ -20,7 +20,8 @@ struct Sign {
 struct Signs {
   private(set) var marked: [Sign] = []
   private(set) var counted: [Sign] = []
-  /// Those that would only be in the way of another sign of their step, or repeat one beside them; the legend counts them.
+  /// Those that would only be in the way of another sign of their step, or repeat one beside them; the legend counts the decisions and
+  /// broken rules among them.
   private(set) var needless: [Sign] = []
 
   private static let mostInAll = 480

@@ -130,7 +130,7 @@ extension TimeMap {
       let name = Double(context.microseconds) * roomForName(before: pause) / Self.leastContext
       return context + Elapsed(microseconds: min(Int64(name), (pause.to - pause.from).microseconds / 4))
     }
-    // A plot ends in its last tear: beyond it there would be a sliver of routine. Of a log that shows when it was last written.
+    // A plot ends in its last tear: beyond it there would be a sliver of routine. That of a window or a log goes on to its end.
     let endsInTear = story.isChronicle || !story.facts.isImported && !story.keepsEnds
     let hidden = pauses.prefix(count).map { pause in
       (from: pause.from + after(pause), to: endsInTear && pause.to == story.to ? pause.to : pause.to - context)
