@@ -99,6 +99,10 @@ extension Zab {
     wait(&turn)
     guard vote.node != me else {
       phase = .gathering
+      // At the start all histories are empty.
+      if currentEpoch > Term(0), !settings.ignoresHistory {
+        turn.recordMilestone("chosen", "has a majority of the votes: none of these voters has a more recent history")
+      }
       return receiveFollowerInfo(acceptedEpoch, from: me, &turn)
     }
     enter(.following(vote.node, isSynchronised: false), Cause("has found a leader"), &turn)

@@ -13,6 +13,7 @@ roles:
   pre-candidate: {ribbon: looking}
   candidate: {ribbon: discovering}
 messages:
+  notification: {other: vote}
   FOLLOWERINFO: {deed: reports the last epoch that it has promised}
 capabilities:
   election: {asks: NEWEPOCH, answers: ACKEPOCH, pre-votes: false}
@@ -27,6 +28,7 @@ strip: {question: writes, nobody: nobody, asks: writer}
 milestones:
   reads-unheard: {word: reads, tells: headline}
   recent-history: {word: more recent, tells: headline}
+  chosen: {marked: false}
   established: {word: established, tells: calm, establishes: true}
 reasons:
   has-found-a-leader: "has found {a leader}"
@@ -61,7 +63,7 @@ rules:
 principles:
   fall: "Followers are not told: they only miss its pings."
   isolation: "A leader cannot see a cut: it only misses the answers."
-  victory: Votes go to the most recent history. Writes wait until a majority has taken it.
+  victory: Writes wait until a majority has taken its history.
   overlap: A majority is in a higher epoch, and takes nothing more from the old leader.
   resignation: A leader gives up when no majority has answered within its timeout.
   succession: The others look for the most recent history, and its node begins a new epoch.
@@ -70,5 +72,6 @@ principles:
   commit: It takes a majority, so that the history of every later leader includes it.
   steps:
     reads-unheard: "Reads ask nobody: they are fast, and may be stale."
+    chosen: Of equal histories the highest node wins.
     established: First a majority agrees on the past; only then come new writes.
     recent-history: The node with the most recent history is to lead.
