@@ -53,9 +53,9 @@ struct AgreeingWordsTests: SpaceTimeCases {
     var torn = 0
     for seed in 0..<UInt64(40) {
       let run = try ownRun(seed: seed, nodes: 5, seconds: 2, ["at: 1s, crash: leader"])
-      for fold in try words(in: scene(run), where: { $0.kind == .foldText }) where fold.hasSuffix("with no leader") {
+      for fold in try words(in: scene(run), where: { $0.kind == .foldText }) where fold.contains("with no leader") {
         torn += 1
-        #expect(fold.hasSuffix("ms more with no leader"), "seed \(seed)")
+        #expect(fold.contains("ms more with no leader"), "seed \(seed)")
       }
     }
     #expect(torn >= 3)

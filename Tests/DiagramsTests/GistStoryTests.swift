@@ -37,7 +37,7 @@ struct GistStoryTests: SpaceTimeCases {
     var kinds: Set<Bool> = []
     for seed in 0..<10 as Range<UInt64> {
       let run = try run("raft-election", seed: seed, ["nodes": "7"])
-      let scene = try scene(run) { $0.orientation = .down }
+      let scene = try scene(run) { ($0.orientation, $0.enlargements) = (.down, false) }
       let isOfAll = words(in: scene) { $0.kind == .legendText }.contains("term from here on")
       let nodes = Set(scene.items.compactMap { $0.tag.kind == .pill ? $0.tag.node : nil })
       #expect(isOfAll == (nodes.count == 7), "seed \(seed)")
@@ -65,7 +65,7 @@ struct GistStoryTests: SpaceTimeCases {
     let scene = try scene(run("raft-failover", seed: 3_839, ["nodes": "7"]))
     // The second is the end of the run; between the votes there is none.
     let folds = words(in: scene) { $0.kind == .foldText && $0.style == nil }
-    #expect(folds == ["145 ms more with no leader", "47.7 ms with one heartbeat round"])
+    #expect(folds == ["145 ms more with no leader, while the timers run", "47.7 ms with one heartbeat round"])
   }
 
   @Test(arguments: [(5, 7_685), (6, 4_363), (5, 962)] as [(Int, UInt64)])

@@ -140,10 +140,12 @@ struct OwnFaultsTests: SpaceTimeCases {
     for seed in Self.seeds {
       let run = try run(of: "zab-ensemble", seed: seed, "at: 400ms, pause: leader", "at: 1100ms, resume: stopped")
       let scene = try scene(run)
-      let paused = try #require(run.events.first { $0.kind == .pause })
-      guard scene.saysWhole("Two leaders for") else { continue }
+      let paused = run.name(try #require(run.events.first { $0.kind == .pause }).node)
+      guard scene.saysWhole("Two leaders for") || scene.saysWhole("wakes as leader") else { continue }
       seen += 1
-      #expect(scene.saysWhole("\(run.name(paused.node)) still in epoch"), "seed \(seed)")
+      #expect(
+        scene.saysWhole("\(paused) still in epoch") || scene.saysWhole("\(paused) wakes as leader of epoch 1"),
+        "seed \(seed)")
     }
     #expect(seen > 0)
   }

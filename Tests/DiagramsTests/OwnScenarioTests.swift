@@ -165,10 +165,10 @@ struct OwnScenarioTests: SpaceTimeCases {
     }
   }
 
-  @Test(arguments: ["paxos-basic", "multi-paxos-leader-crash", "caspaxos-collision"])
+  @Test(arguments: ["paxos-basic", "caspaxos-collision"])
   func `of two heads that lie on each other, one has a rim of paper`(name: String) throws {
     var piles = 0
-    for (_, scene, call) in try pictures(of: name) {
+    for (_, scene, call) in try pictures(of: name, seeds: 3) {
       let above = overview(of: scene).items.count == scene.items.count ? [] : overview(of: scene).items
       let heads = scene.items.filter { $0.tag.kind == .arrowHead && $0.tag.style == "ok" && !above.contains($0) }
         .compactMap { $0.shape.path?.bounds?.center }

@@ -47,7 +47,9 @@ struct SparedMessageTests: SpaceTimeCases {
         let lines = vote.time <= lead.stretch.from ? drawn(in: scene) : drawn(in: scene).union(pale(in: scene))
         #expect(lines.contains(Int(vote.message.index)), "\(call)")
       }
-      #expect(scene.saysWhole("not needed for the majority"), "\(call)")
+      #expect(
+        scene.saysWhole("not needed for the majority") || scene.items.contains { $0.tag.style == "late vote" },
+        "\(call)")
       seen += 1
     }
     #expect(seen > 2)

@@ -14,7 +14,7 @@ struct StoryWordsTests: SpaceTimeCases {
   }
 
   private func boxes(of kind: Scenes.Tag.Kind, in scene: Scene) -> [(message: Int?, box: Rect)] {
-    scene.items.filter { $0.tag.kind == kind }.compactMap { item in
+    scene.items.filter { $0.tag.kind == kind && $0.tag.style != "bystanders" }.compactMap { item in
       switch item.shape {
       case .stroke(let path, _), .fill(let path, _): path.bounds.map { (item.tag.message, $0) }
       default: nil
@@ -52,13 +52,13 @@ struct StoryWordsTests: SpaceTimeCases {
     #expect(asked.count == 3 && Set(asked) == Set(drawn(.yes, of: run, in: scene).map(\.source)))
   }
 
-  @Test func `a rival is said to lose and not to ask all, and a refusal that comes after that is not drawn`() throws {
+  @Test func `a rival is said to lose, and its one request has its refusal`() throws {
     let (run, scene) = try story("raft-election", nodes: 7, seed: 7_095)
     let longer = try story("raft-failover", nodes: 7, seed: 1_234).scene
     #expect(words(in: longer) { $0.kind == .roleWord }.contains("candidate, loses to F with 1 of 7 votes"))
     #expect(scene.saysWhole("Both enter t1 and vote for themselves."))
     #expect(drawn(.ask, of: run, in: scene).count { run.name($0.source) == "G" } == 1)
-    #expect(drawn(.no, of: run, in: scene).isEmpty)
+    #expect(drawn(.no, of: run, in: scene).map { run.name($0.target) } == ["G"])
   }
 
   @Test func `a tally without a message says whose vote it is`() throws {

@@ -84,7 +84,18 @@ struct ArrowLayouter {
       let offset = min(reach(of: node, along, way), room, max(next - Self.clearOfNextLane, next / 2))
       return axes.point(along: along, across: across + way * offset)
     }
-    return Segment(end(arrow.start, arrow.source, from, way), end(arrow.landing, arrow.target, to, -way))
+    let line = Segment(end(arrow.start, arrow.source, from, way), end(arrow.landing, arrow.target, to, -way))
+    return Segment(line.start, line.end - axes.point(along: 0, across: way * wing(of: line, arrow)))
+  }
+
+  /// By how many pixels the head of a flat line would lie under the pill or the ribbon at which it ends.
+  private func wing(of line: Segment, _ arrow: Arrow) -> Double {
+    let way = line.end - line.start
+    guard arrow.fate == .received, abs(axes.across(line.end) - axes.across(arrow.target)) > ribbon else { return 0 }
+    let pen = Panel.Pen(arrow, .gist, theme: .light)
+    let half = pen.half + (pen.head == .filled ? 0.5 : 1.5)
+    guard abs(axes.across(way)) > 2 * half, way.length > 3 * pen.length else { return 0 }
+    return max(half * abs(axes.along(way)) - pen.length * abs(axes.across(way)), 0) / way.length
   }
 
   /// Nil when nothing of the message is on the page: it was lost before the window begins, or has lain at its target since.

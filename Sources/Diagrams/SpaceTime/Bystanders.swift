@@ -4,12 +4,14 @@ import Scenes
 import Telling
 import Timelines
 
-/// The nodes that never lead and have no part in the enlargement, as one row below the lanes of an overview.
+/// The nodes that never lead and have no part in the enlargement, as one row below the lanes of an overview; or in a story, as one column before them.
 struct Bystanders {
   let nodes: [NodeID]
 
   /// What the row adds to a plot, in pixels.
   static let height = 28.0
+  /// What the column takes from the lanes of a story, in pixels.
+  static let width = 44.0
 
   /// Nil where there are none, or a cut parts one of them from the last of `lanes`, below which they stand.
   init?(_ nodes: Set<NodeID>, below lanes: [NodeID], of story: DrawnRun) {
@@ -33,7 +35,9 @@ struct Bystanders {
     if nodes.allSatisfy(story.onlyFollows) { return "\(noun(.follower)) throughout" }
     if isOne { return "at no time \(noun(.leader))" }
     let stands = !story.isChronicle && nodes.allSatisfy { story.roles(of: $0).contains(.candidate) }
-    return "\(stands ? "\(noun(.candidate)) at times; " : "")none of them \(dialect.words[.lead].one)"
+    let meanwhile =
+      dialect.capabilities.hasVotes ? "\(noun(.candidate)) at times" : "in the \(dialect.ribbon(.candidate)) too"
+    return "\(stands ? "\(meanwhile); " : "")none of them \(dialect.words[.lead].one)"
   }
 
   /// Draws a bundle of lines with the names in it, and returns the room that it takes.
@@ -44,17 +48,7 @@ struct Bystanders {
     let names = nodes.map { story.timeline.name($0) }.joined(separator: ", ")
     let words = ["\(names): \(role)", role].first { canvas.width($0, size: Metrics.smallSize) + 40 <= room.width }
     let gap = (from: room.minX + 14, to: room.minX + 26 + canvas.width(words ?? "", size: Metrics.smallSize))
-    let lines = nodes.count == 1 ? [y] : nodes.count == 2 ? [y - 2, y + 2] : [y - 3, y, y + 3]
-    for window in time.windows {
-      let isParted = words != nil && window.start < gap.from && gap.to < window.end
-      for (from, to) in isParted ? [(window.start, gap.from), (gap.to, window.end)] : [(window.start, window.end)] {
-        for line in lines {
-          canvas.stroke(
-            .line(Point(from, line), Point(to, line)), canvas.theme.rule, width: 0.8,
-            Tag(.connector, style: "bystanders"), in: .lane)
-        }
-      }
-    }
+    drawLines(time, without: words == nil ? nil : gap, on: &canvas) { Point($0, y + $1) }
     canvas.text(
       "\(nodes.count) more", size: Metrics.smallSize, color: canvas.theme.muted, at: Point(time.start - 10, y + 4),
       anchor: .end, Tag(.note, style: "bystanders"))
@@ -64,6 +58,56 @@ struct Bystanders {
         Tag(.note, style: "bystanders"))
     }
     return row
+  }
+
+  /// The same where time runs down. Its title stands on the `baseline` of the names if these leave room; who they are is left to ``legend(in:)``.
+  func draw(atX x: Double, baseline: Double, _ time: TimeMap, on canvas: inout Canvas) -> Rect {
+    drawLines(time, without: nil, on: &canvas) { Point(x + $1, $0) }
+    let names = canvas.items.compactMap { item -> Double? in
+      if case .text(let name) = item.shape, item.tag.kind == .laneName { OrientedBox(name).bounds.minX } else { nil }
+    }
+    let (title, edge) = ("\(nodes.count) more", (names.min() ?? .infinity) - 8)
+    let end = min(x + canvas.width(title, size: Metrics.smallSize) / 2, edge)
+    if end >= x {
+      canvas.text(
+        title, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(end, baseline), anchor: .end,
+        Tag(.note, style: "bystanders"))
+    }
+    return Rect(minX: x - 7, minY: time.start, maxX: x + 7, maxY: time.end)
+  }
+
+  /// "C, G: followers, without their messages".
+  func legend(in story: DrawnRun) -> Page.LegendEntry {
+    let names = nodes.map(story.timeline.name).joined(separator: ", ")
+    let words =
+      "\(names.count <= 24 ? names + ":" : Wording.word(nodes.count)) \(story.dialect.noun(.follower).many), without their messages"
+    return Page.LegendEntry(words: words, swatchWidth: 8) { canvas, point in
+      for offset in offsets {
+        let line = Path.line(point + Point(4 + offset, -8), point + Point(4 + offset, 8))
+        canvas.stroke(line, canvas.theme.rule, width: 0.8, Tag(.legend), in: .mark)
+      }
+    }
+  }
+
+  /// Of its lines from their middle, in pixels.
+  private var offsets: [Double] { nodes.count == 1 ? [0] : nodes.count == 2 ? [-2, 2] : [-3, 0, 3] }
+
+  /// - Parameter point: for a place along the axis and an offset across it.
+  private func drawLines(
+    _ time: TimeMap, without gap: (from: Double, to: Double)?, on canvas: inout Canvas, point: (Double, Double) -> Point
+  ) {
+    for window in time.windows {
+      let parts = gap.flatMap {
+        window.start < $0.from && $0.to < window.end ? [(window.start, $0.from), ($0.to, window.end)] : nil
+      }
+      for (from, to) in parts ?? [(window.start, window.end)] {
+        for offset in offsets {
+          canvas.stroke(
+            .line(point(from, offset), point(to, offset)), canvas.theme.rule, width: 0.8,
+            Tag(.connector, style: "bystanders"), in: .lane)
+        }
+      }
+    }
   }
 }
 
@@ -112,6 +156,22 @@ extension DrawnRun {
     var story = narrowed(to: nodes.filter { !idle.contains($0) })
     story.idleNodes = idle.sorted()
     return story
+  }
+
+  /// The gist of seven nodes without the followers that only hear broadcasts in it, and of which no remark speaks: their answers are
+  /// not needed, and their lanes would seem to give none. Nil where there are not two such.
+  var withoutListeners: DrawnRun? {
+    guard showsGist, mayRearrange, nodes.count == SpaceTimeFigure.mostStoryLanes, facts.hasRoles, facts.cuts.isEmpty
+    else {
+      return nil
+    }
+    let lines = Gist(of: self, refusal: .omitted, sparesGreetings: true).arrows
+    let remarks = caption.callouts.filter { contains($0.at) }
+    let named = nodes.filter { node in remarks.contains { $0.node == node || $0.text.names(timeline.name(node)) } }
+    let standing = nodes.filter { !onlyFollows($0) }
+    let needed = lines.map(\.source) + lines.filter(\.isLostByChance).map(\.target) + named + standing
+    let lanes = lanes(among: nodes, with: Set(needed))
+    return (4..<nodes.count - 1).contains(lanes.count) ? narrowed(to: lanes) : nil
   }
 
   /// Whether its world line is the same thin line from end to end.

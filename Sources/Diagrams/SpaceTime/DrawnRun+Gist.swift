@@ -82,8 +82,10 @@ extension DrawnRun {
     let round = arrows.first { $0.messageClass == .append && $0.start < trigger && trigger < $0.end }
     let isAsked = trigger == asked
     let first = round.flatMap { isAsked || $0.start <= victory ? nil : $0.start } ?? trigger
-    let start = first - Elapsed(microseconds: typicalLatency.microseconds * 2 / 3)
-    return victory < start && start < to ? part(from: start, to: to) : self
+    // Before its cross, the ribbon of a leader has room for its word.
+    let airs = (first == firstFault ? [7] : []) + [4]
+    let starts = airs.map { first - Elapsed(microseconds: typicalLatency.microseconds * Int64($0) / 6) }
+    return starts.first { victory < $0 && $0 < to }.map { part(from: $0, to: to) } ?? self
   }
 
   /// When the last command before an instant is answered; zero where one is still under way then, or something else is told before it.
@@ -133,9 +135,12 @@ extension DrawnRun {
 extension DrawnRun {
   /// The run from when its first leader is known, where that is only the prelude to a fault or a request; nil where it is not.
   var afterFirstElection: DrawnRun? {
-    guard let victory = endOfPrelude, let trigger = [firstFault, facts.requests.first?.at].compactMap(\.self).min(),
-      trigger > victory
+    guard let elected = endOfPrelude, let trigger = [firstFault, facts.requests.first?.at].compactMap(\.self).min(),
+      trigger > elected
     else { return nil }
+    // A leader may have to bring its followers up to date first.
+    let victory =
+      facts.writable.first.map(\.stretch.from).flatMap { (elected..<trigger).contains($0) ? $0 : nil } ?? elected
     let first = min(trigger, facts.notes.first?.at ?? .never)
     let start = victory + max(min(typicalLatency * 3, first - victory - typicalLatency * 3), .microseconds(1))
     return start < to ? part(from: start, to: to) : nil
@@ -217,10 +222,10 @@ extension DrawnRun {
   /// Whether it is a leader's, and ends the asking of a node that was cut from that leader and has stayed in its term.
   func bringsBack(_ arrow: Arrow) -> Bool {
     guard arrow.messageClass == .append, arrow.fate == .received,
-      let asked = facts.preCandidacies.last(where: { $0.node == arrow.target && $0.start < arrow.end }),
-      asked.term == arrow.term,
-      facts.cuts.contains(where: { $0.stretch.holds(at: asked.start) && $0.separates(arrow.source, from: arrow.target) }
-      )
+      let asked = facts.preCandidacies.last(where: { asked in
+        asked.node == arrow.target && asked.start < arrow.end
+          && facts.cuts.contains { $0.stretch.holds(at: asked.start) && $0.separates(arrow.source, from: arrow.target) }
+      }), asked.term == arrow.term
     else { return false }
     let next = nodeEvents[arrow.target]?.first {
       $0.kind == .state && $0.time > asked.start && $0.role != .preCandidate

@@ -250,7 +250,7 @@ private struct Links {
   }
 
   /// Of the answers to a candidate that loses beside a rival, each yes that comes while it stands; without any, one answer. Of the nearest
-  /// lane only the request, where the answer comes too late to matter.
+  /// lane only the request, where the answer comes too late to matter and is no prompt refusal.
   private func counted(inVain answers: [Arrow], to fan: NodeStep) -> [Arrow] {
     let end = story.nodeEvents[fan.node]?.first { $0.kind == .state && $0.time > fan.at }?.time ?? .never
     let votes = answers.filter { $0.messageClass == .yes && $0.end < end }
@@ -266,13 +266,15 @@ private struct Links {
     }
     func rank(_ answer: Arrow) -> (Int, Instant, Int) {
       guard let from = lanes.firstIndex(of: answer.source), let to = lanes.firstIndex(of: fan.node) else {
-        return (0, answer.end, answer.message)
+        return (2 * lanes.count, answer.end, answer.message)
       }
       let isRival = contested.contains { $0.node == answer.source }
       return (2 * abs(from - to) + (isRival ? 1 : 0), answer.end, answer.message)
     }
     guard let answer = answers.min(by: { rank($0) < rank($1) }) else { return [] }
-    return [lanes.isEmpty || answer.end < end ? answer : causality.cause(of: answer) ?? answer]
+    let isSeen =
+      lanes.isEmpty || answer.end < end || answer.messageClass == .no && answer.end < end + story.typicalLatency
+    return [isSeen ? answer : causality.cause(of: answer) ?? answer]
   }
 
   /// The requests of candidates without rivals, and the rounds in which a leader says something for the first time. What goes to a node

@@ -63,6 +63,9 @@ struct GistStrip {
     let atEnds = between.filter { [overview] in
       stopped.contains($0.message) && $0.messageClass == .append && !drawn.contains($0.message)
         && crossed.contains($0.source) && overview.meetsEndOfWall($0) && !overview.runsAmongClients($0, on: lanes)
+    }.filter { [time = overview.time] cross in
+      // There it would lie on the line that gets through.
+      !key.contains { !$0.isLost && abs(time.position($0.start) - time.position(cross.start)) < 8 }
     }
     lines = (key + (rounds ?? []) + atEnds).inOrderOfSending
     ticks = rounds == nil ? heard.adding(losses) : RoundTicks()

@@ -88,6 +88,25 @@ extension LabelPlacer {
     return free
   }
 
+  /// Places words right below others, in their manner; below those that lie along a line, beyond that. Nil where they would cover something.
+  mutating func place(_ words: String, asSecondLineOf first: Text, on canvas: Canvas) -> Text? {
+    let run = TextRun(words, weight: first.runs[0].weight, color: first.runs[0].color)
+    let extent = canvas.extent([run], size: Metrics.labelSize)
+    let toMiddle = first.anchor == .middle ? 0 : first.extent.width / (first.anchor == .start ? 2 : -2)
+    let slack = (extent.width - first.extent.width) / 2
+    let offsets = (first.angle == 0 ? [13.0] : [13, 19]).flatMap { fall in
+      [0, slack, -slack].map { Point(toMiddle + $0, fall).rotated(degrees: first.angle) }
+    }
+    let texts = offsets.map {
+      Text(
+        [run], size: Metrics.labelSize, at: first.position + $0, anchor: .middle, angle: first.angle,
+        halo: Text.Halo(color: halo, width: 2.2), extent: extent)
+    }
+    guard let text = texts.first(where: { coverage(of: $0) == 0 }) else { return nil }
+    take(text)
+    return text
+  }
+
   /// Places the first of `words` above the middle of a bar, or near it; nil where they would cover something there.
   ///
   /// - Parameter isBelow: whether they stand below it instead.

@@ -347,9 +347,8 @@ struct LabelPlacer {
       let room = isOwn ? box : line.half > 1 ? box.grown(by: line.half + 0.2) : grown
       if room.isTouched(by: line.segment) { cost += isOwn ? 30 : 40 }
     }
-    for head in obstacles.heads.near(grown.bounds)
-    where head.message != request.message && grown.isTouched(by: head.segment) {
-      cost += 40
+    for head in obstacles.heads.near(grown.bounds) where grown.isTouched(by: head.segment) {
+      cost += head.message == request.message ? 6 : 40
     }
     if cost >= least { return .infinity }
     return cost + ambiguity(of: box, request)

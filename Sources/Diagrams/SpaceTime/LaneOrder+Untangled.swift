@@ -33,10 +33,10 @@ extension LaneOrder {
     var known: Set<[NodeID]> = [best.order]
     let near = (([first] + others).map(\.order) + neighbours(of: best.order)).filter { known.insert($0).inserted }
       .map { (order: $0, excess: max(tangle.cost(of: $0) - best.cost, 0)) }
-    return [(best.order, 0)] + near.sorted { $0.excess < $1.excess }.prefix(4)
+    return [(best.order, 0)] + near.sorted { $0.excess < $1.excess }.prefix(9)
   }
 
-  /// How often requests for votes and votes cross each other on lanes in this order.
+  /// How often the lines that a reader counts cross each other on lanes in this order; a crossing with another line is half of one.
   static func knots(of arrows: [Arrow], in story: DrawnRun, _ order: [NodeID]) -> Int {
     let costs = [0, 1].map { Tangle(arrows, given: order, in: story, votes: .init(crossing: $0)).cost(of: order) }
     return Int((costs[1] - costs[0]).rounded())
@@ -91,6 +91,8 @@ private struct Tangle {
     var weight: Double
     /// Whether it asks for a vote, or gives one.
     var isVote: Bool
+    /// Whether it is such a line or an acknowledgement, in a gist: there a reader counts those.
+    var isCounted: Bool
   }
 
   private let lines: [Line]
@@ -111,6 +113,8 @@ private struct Tangle {
   private static let costs = (passing: 0.9, grazing: 5.0, crossing: 0.7, swap: 0.1, cut: 1_000.0)
   /// What passing a ribbon costs more, to any line and to one of an election; a line through the arrow of a client; two heads at one place.
   private static let surcharges = (ribbon: 1.2, voteUnderRibbon: 3.0, client: 3.0, merging: 2.5)
+  /// What two heads at one place cost more where a reader counts them.
+  private static let mergingOfCounted = 6.0
   /// In latencies: a line that passes so near to the end of another one seems to end there too.
   private static let near = 0.2
 
@@ -128,7 +132,8 @@ private struct Tangle {
         end: Double($0.landing.microseconds) / unit,
         weight: $0.isLostByChance || types[$0.type]?.count == 1 && $0.messageClass != .append
           ? 4 : elects($0) ? 2.5 : 1,
-        isVote: $0.messageClass == .ask || $0.messageClass == .yes)
+        isVote: $0.messageClass == .ask || $0.messageClass == .yes,
+        isCounted: story.showsGist && [.ask, .yes, .ok].contains($0.messageClass))
     }
     meetings = lines.indices.flatMap { one in
       lines.indices[..<one].filter {
@@ -199,9 +204,13 @@ private struct Tangle {
       )
       // Lines that come from one side and end together are seen as one.
       let side = (place[one.source] - place[one.target]) * (place[other.source] - place[other.target])
-      if one.target == other.target, side > 0, abs(one.end - other.end) < Self.near { cost += Self.surcharges.merging }
+      if one.target == other.target, side > 0, abs(one.end - other.end) < Self.near {
+        let overlap = one.isCounted && other.isCounted ? 1 - abs(one.end - other.end) / Self.near : 0
+        cost += Self.surcharges.merging + Self.mergingOfCounted * overlap
+      }
       guard before * after < -1e-9 else { continue }
-      cost += Self.costs.crossing * max(one.weight, other.weight) + (one.isVote && other.isVote ? votes.crossing : 0)
+      let share = one.isVote && other.isVote ? 1 : Double([one, other].count(where: \.isCounted)) / 2
+      cost += Self.costs.crossing * max(one.weight, other.weight) + share * votes.crossing
     }
     return cost
   }

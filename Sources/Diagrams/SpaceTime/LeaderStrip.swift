@@ -85,7 +85,7 @@ struct LeaderStrip {
       guard term.isKnown else { return [name] }
       let era = story.dialect.short(term)
       return (story.isChronicle ? ["\(Wording.called(name)) in \(era)"] : []) + [
-        "\(Wording.called(name)) \(era)", name,
+        "\(Wording.called(name))\(Wording.called(name) == name ? "" : ",") \(era)", name,
       ]
     }
     switch strip.asks {
@@ -192,6 +192,11 @@ struct LeaderStrip {
     {
       block.isStartUp = gap.to < fault
       block.words = block.isStartUp ? ["start-up", "start"] : ["\(word) yet", word]
+      return block
+    }
+    // That a first election takes its time is no failure.
+    if story.showsGist, gap.isStartUp, !gap.isOpen, story.isElectedAtOnce(by: gap.to) {
+      (block.isStartUp, block.words) = (true, ["start-up: \(word) yet", "start-up", "start"])
       return block
     }
     // A length would not be that of a block which the axis cuts off.
@@ -362,5 +367,14 @@ struct LeaderStrip {
       words, size: Metrics.labelSize, weight: .semibold,
       color: block.isStale || block.isUnknown || block.isStartUp ? theme.muted : block.isNone ? theme.fail : theme.ink,
       at: Point(room.center.x, room.center.y + 4), anchor: .middle, Tag(.stripText))
+  }
+}
+
+extension DrawnRun {
+  /// Whether nothing has been in the way of its only election: no fault, no loss, and no asking in vain before it.
+  fileprivate func isElectedAtOnce(by victory: Instant) -> Bool {
+    firstFault == nil && facts.elections.count == 1
+      && facts.preCandidacies.allSatisfy { victory - $0.start < typicalLatency * 8 }
+      && !timeline.events.lazy.prefix { $0.time <= victory }.contains { $0.kind == .drop }
   }
 }

@@ -33,6 +33,7 @@ extension Legend {
   /// The bold acknowledgement, where none has found room to say what it is.
   static func quorumEntries(_ panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
     let isSaid = canvas.items.contains { item in
+      if item.tag.style == "tally of ok" { return true }
       guard case .text(let text) = item.shape, item.tag.kind == .label, text.string.contains(": ") else { return false }
       return panels.contains { panel in
         panel.arrows.contains { $0.arrow.message == item.tag.message && panel.completesQuorum($0.arrow) }

@@ -179,7 +179,7 @@ enum Legend {
     entries += causeEntries(panels, theme) + doubtEntries(ofWallsIn: panels)
     entries +=
       panels.prefix(1).flatMap { milestoneEntries(marks, spared: spared, said, $0.story, theme) }
-      + lieEntries(panels, theme) + rivalEntries(panels, theme) + backdropEntries(panels, theme)
+      + lieEntries(panels, theme) + rivalEntries(panels, theme) + backdropEntries(panels, on: canvas)
       + stubEntries(panels, theme)
     // Heartbeats to a node that is down have the small cross of those at a wall.
     let futile = panels.flatMap { panel in

@@ -68,10 +68,23 @@ extension Overview {
 
   func enlargement(of passage: Passage) -> ZoomPanel? {
     guard let zoom = enlargement(of: passage, start: time.start, width: options.width) else { return nil }
-    let idle = idleLanes(of: zoom)
+    let idle = idleLanes(of: zoom) + deadLanes(of: zoom)
     return idle.isEmpty
       ? zoom
       : enlargement(of: passage.without(passage.absent.union(idle)), start: time.start, width: options.width) ?? zoom
+  }
+
+  /// The nodes that are down or paused from before an enlargement to its end, and have no line in it: the overview shows them.
+  private func deadLanes(of zoom: ZoomPanel) -> [NodeID] {
+    let ends = Set(zoom.arrows.flatMap { [$0.source, $0.target] })
+    guard options.nodes.isEmpty, ends.count > 2, story.facts.transaction == nil, story.facts.cuts.isEmpty else {
+      return []
+    }
+    return zoom.frame.order.filter { node in
+      !ends.contains(node)
+        && Lane(node, in: zoom.part).stretches.allSatisfy { $0.condition.isDown || $0.condition == .paused }
+        && !(zoom.part.nodeEvents[node] ?? []).contains { zoom.part.contains($0.time) }
+    }
   }
 
   /// Below incidents and transactions: the followers that have no line and no sign in an enlargement, and are not all there is to a side of a cut.

@@ -35,13 +35,39 @@ extension Overview {
     let part = story.part(from: max(victory - reach * 2, story.from), to: min(victory + reach, story.to))
     let lines = part.messages(electing: lead, after: deposed(before: lead))
     guard let first = lines.first?.start else { return nil }
-    var passage = Passage(window: ZoomWindow(from: first, to: victory), arrows: lines)
-    passage.absent = Set(story.nodes).subtracting(lines.flatMap { [$0.source, $0.target] })
-    var zoom = inDetail.onLanes(of: passage, like: order).enlargement(of: passage)
+    var zoom = inDetail.enlargement(of: lines, in: ZoomWindow(from: first, to: victory))
     let name = story.name(of: lead.node, within: 24)
     let isBack = facts.leaderships.last { $0.stretch.from < victory }?.node == lead.node
     zoom?.subject = "\(Wording.called(name)) \(isBack ? "once more" : "takes over")"
     return zoom
+  }
+
+  /// Where primaries take turns among five nodes and more, and the crash of one is all that goes wrong: the majority with which the
+  /// next begins its view, from the first call for it to the news of it. Nil where nodes consent before they have entered that view.
+  var viewChange: ZoomPanel? {
+    let facts = story.facts
+    guard options.enlargements, story.mayRearrange, !story.keepsEnds, CausalChains.apply(to: story),
+      facts.hasFaultsAmongPrimaries, facts.faults.count == 1, facts.leaderships.count == 2, facts.liars.isEmpty,
+      facts.violations.isEmpty, let crash = facts.outages.first, crash.isDown, crash.stretch.isOpen,
+      !story.arrows.contains(where: \.isLostByChance)
+    else { return nil }
+    let lead = facts.leaderships[1]
+    let gathered = story.messages(electing: lead, after: [])
+    let nodes = Set(gathered.flatMap { [$0.source, $0.target] })
+    let news = story.arrows.filter { story.isGreeting($0) && $0.source == lead.node && nodes.contains($0.target) }
+    let calls = story.localEvents.map(\.event).filter { $0.kind == .state && $0.term == lead.term }
+    guard let first = calls.first(where: { nodes.contains($0.node) })?.time, let last = news.map(\.end).max(),
+      first > crash.stretch.from, gathered.allSatisfy({ $0.start >= first }), last <= story.to,
+      lead.stretch.from - first < story.typicalLatency * 8
+    else { return nil }
+    return withFirstCommits.ofKeyMessages.enlargement(of: gathered + news, in: ZoomWindow(from: first, to: last))
+  }
+
+  /// These lines on their own lanes alone.
+  private func enlargement(of lines: [Arrow], in window: ZoomWindow) -> ZoomPanel? {
+    var passage = Passage(window: window, arrows: lines)
+    passage.absent = Set(story.nodes).subtracting(lines.flatMap { [$0.source, $0.target] })
+    return onLanes(of: passage, like: order).enlargement(of: passage)
   }
 }
 
@@ -60,12 +86,15 @@ extension DrawnRun {
     // Where nobody votes, a node consents when it has heard enough others; no single line is why.
     if dialect.capabilities.hasVotes { lines += consents.compactMap(causality.cause) }
     // Each of these nodes has the line that brings it into the term, unless that is a rival’s.
-    let entries = nodes.filter { node in lines.contains { $0.source == node || $0.target == node } }.compactMap {
-      node in
-      nodeEvents[node]?.first { $0.kind == .state && $0.term == lead.term }?.step
-    }
-    lines += entries.compactMap(causality.cause).filter {
-      !$0.isAnswer && $0.end <= lead.stretch.from && ($0.source == lead.node || !dialect.capabilities.hasVotes)
+    var open = nodes.filter { node in lines.contains { $0.source == node || $0.target == node } }[...]
+    var known = Set(open)
+    while let node = open.popFirst() {
+      guard let entry = nodeEvents[node]?.first(where: { $0.kind == .state && $0.term == lead.term }),
+        let call = causality.cause(of: entry.step), !call.isAnswer, call.end <= lead.stretch.from,
+        call.source == lead.node || !dialect.capabilities.hasVotes
+      else { continue }
+      lines.append(call)
+      if known.insert(call.source).inserted { open.append(call.source) }
     }
     var seen: Set<Int> = []
     return lines.filter { $0.start >= from && seen.insert($0.message).inserted }.inOrderOfSending

@@ -148,7 +148,14 @@ struct Overview {
     let missing = Set(arrows.filter(\.isLostByChance).map(\.target))
     let follower = followers.first { !missing.contains($0) } ?? followers.first
     let lanes = order.filter { busy.contains($0) || $0 == follower }
-    return lanes.count + 2 <= count ? narrowed(to: lanes) : nil
+    // A rival that loses is a follower for most of the time.
+    let hasRival = standing.contains { node in
+      !missing.contains(node) && !story.facts.leaderships.contains { $0.node == node }
+        && !story.facts.outages.contains { $0.node == node }
+        && story.facts.cuts.allSatisfy { $0.sides.contains { $0.contains(node) && $0.count * 2 > story.nodes.count } }
+    }
+    let ways = (hasRival && busy.count > 2 ? [busy] : []) + [lanes]
+    return ways.lazy.filter { $0.count + 2 <= count }.compactMap(narrowed).first
   }
 
   /// The same on these lanes, with all other nodes in a row below; nil where they cannot stand there.
@@ -194,10 +201,8 @@ struct Overview {
 
   /// The same for these key messages alone, which get the room of the pauses between them.
   func showing(chains: [Arrow]) -> Overview {
-    var overview = self
     // Commits that have no sign need no room.
-    overview.story = story.withFirstCommits(and: story.answeringSteps)
-    overview.story.showsChains = true
+    var overview = withFirstCommits.ofKeyMessages
     let trimmed = story.keepsEnds ? nil : overview.trimmed(to: chains)
     if time.folds.isEmpty {
       overview = trimmed ?? overview
@@ -248,6 +253,20 @@ struct Overview {
   var inDetail: Overview {
     var overview = self
     (overview.story.isChronicle, overview.story.enlargesChronicle) = (false, true)
+    return overview
+  }
+
+  /// The same with one commit of each entry, and those at which a client is answered.
+  var withFirstCommits: Overview {
+    var overview = self
+    overview.story = story.withFirstCommits(and: story.answeringSteps)
+    return overview
+  }
+
+  /// The same for messages that are chosen by their causes.
+  var ofKeyMessages: Overview {
+    var overview = self
+    overview.story.showsChains = true
     return overview
   }
 
@@ -417,5 +436,5 @@ struct Overview {
 
 extension Prose {
   /// Whether a name is one of its words, as in "F’s yes".
-  fileprivate func names(_ name: String) -> Bool { plain.split { " ’,.:".contains($0) }.contains { $0 == name } }
+  func names(_ name: String) -> Bool { plain.split { " ’,.:".contains($0) }.contains { $0 == name } }
 }

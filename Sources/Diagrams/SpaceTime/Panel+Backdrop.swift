@@ -95,10 +95,26 @@ extension Panel {
     }
   }
 
+  /// "late yes" on the pale votes of a gist, where all other words have left room.
+  func drawWordsOfLateVotes(with placer: inout LabelPlacer, on canvas: inout Canvas) {
+    let requests = backdrop.filter { story.showsGist && $0.arrow.messageClass == .yes }.map { layout in
+      let arrow = layout.arrow
+      return LabelPlacer.Request(
+        message: arrow.message, kind: "", fan: fan(arrow), words: ["late \(arrow.short)", "late"],
+        segment: layout.visible, half: 0.5, pieces: layout.pieces,
+        group: .init(messageClass: .yes, type: arrow.type, traits: []), name: arrow.short, weight: .regular,
+        color: canvas.theme.yes, need: .never)
+    }
+    for label in placer.place(requests, on: canvas).placed {
+      canvas.add(.text(label.text), Tag(.label, style: "late vote"), in: .text)
+    }
+  }
+
   /// Thin and pale, with the dash and the head of its kind; grey where colours tell values.
   func pen(behind arrow: Arrow, _ theme: Theme) -> Pen {
     var pen = Pen(arrow, .overview, theme: theme)
-    let color = (usualValue == nil ? pen.color : theme.neutral).opacity(pen.dash.isEmpty ? 0.55 : 0.7)
+    let color = (usualValue == nil ? pen.color : theme.neutral).opacity(
+      pen.dash.isEmpty && !story.showsGist ? 0.55 : 0.7)
     (pen.color, pen.width, pen.length) = (color.over(style.paper), 0.9, 6.5)
     return pen
   }
@@ -118,10 +134,12 @@ extension Panel.Pen {
 
 extension Legend {
   /// "other “ready”"; in a gist "not needed for the majority".
-  static func backdropEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
+  static func backdropEntries(_ panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
     let arrows = panels.flatMap(\.backdrop).map(\.arrow)
     guard let first = arrows.first, let panel = panels.first(where: { !$0.backdrop.isEmpty }) else { return [] }
-    let what = arrows.allSatisfy { $0.type == first.type } ? "“\(first.kindWord)”" : "message"
+    // "late yes" says it in place.
+    if arrows.allSatisfy(\.isAnswer), canvas.items.contains(where: { $0.tag.style == "late vote" }) { return [] }
+    let (theme, what) = (canvas.theme, arrows.allSatisfy { $0.type == first.type } ? "“\(first.kindWord)”" : "message")
     return [
       Page.LegendEntry(words: panel.story.showsGist ? "not needed for the majority" : "other \(what)", swatchWidth: 26)
       { canvas, point in

@@ -67,6 +67,22 @@ extension Panel {
     return ["\(arrow.short): \(term) is newer", "\(arrow.short), \(term)"]
   }
 
+  /// "no: voted for B", for a refusal in a gist whose sender has given the vote of that term away; none for any other message.
+  func words(ofSpentVote arrow: Arrow) -> [String] {
+    guard story.showsGist, arrow.messageClass == .no, !arrow.isLost,
+      let election = story.facts.elections.first(where: { $0.term == arrow.term }),
+      election.candidacies.contains(where: { $0.node == arrow.target && $0.votes.contains { $0.received == arrow.end } }
+      ),
+      let favourite = election.candidacies.first(where: { candidacy in
+        candidacy.node != arrow.target && candidacy.start < arrow.start
+          && (candidacy.node == arrow.source
+            || candidacy.votes.contains { $0.isGrant && $0.voter == arrow.source && $0.sent ?? .never < arrow.start })
+      })?.node
+    else { return [] }
+    let name = favourite == arrow.source ? "itself" : story.timeline.name(favourite)
+    return name.count <= 8 ? ["\(arrow.short): \(story.dialect.words[.cast].done) for \(name)"] : []
+  }
+
   /// "AppendEntries y=2, commit 1" and "y=2, commit 1", for a message with an entry that has the news of a commit too; else none.
   func wordsWithCommit(of arrow: Arrow) -> [String] {
     let entry = cargo(of: arrow)
@@ -76,26 +92,21 @@ extension Panel {
     return ["\(arrow.type) ", ""].map { "\($0)\(entry), \(words(ofCommit: index))" }
   }
 
-  /// "+ commit 1" on one line of each round whose words have had no room for it, where all other words have left some.
-  func drawCommits(
-    beside placed: [LabelPlacer.Placement], of requests: [LabelPlacer.Request], with placer: inout LabelPlacer,
-    on canvas: inout Canvas
-  ) {
-    guard !story.facts.isImported, !style.isOverview else { return }
-    var told = Set(
-      arrows.map(\.arrow).filter { arrow in
-        placed.contains { $0.message == arrow.message && wordsWithCommit(of: arrow).contains($0.text.string) }
-      }.map(\.departure))
-    for label in placed {
-      guard let arrow = arrows.first(where: { $0.arrow.message == label.message })?.arrow,
-        !told.contains(arrow.departure),
-        !arrow.detail.isEmpty, label.text.string.hasSuffix(arrow.detail), let index = newCommit(in: arrow),
-        var request = requests.first(where: { $0.message == label.message })
+  /// Below words that have had no room for it: "4 of 7" of the answer that completes a quorum, and once in a round "commit 1".
+  func drawSecondLines(below labels: [LabelPlacer.Placement], with placer: inout LabelPlacer, on canvas: inout Canvas) {
+    let said = labels.compactMap { label in
+      arrows.first { $0.arrow.message == label.message }.map { (arrow: $0.arrow, text: label.text) }
+    }
+    var rounds = Set(said.filter { wordsWithCommit(of: $0.arrow).contains($0.text.string) }.map(\.arrow.departure))
+    for (arrow, first) in said where !first.string.contains(": ") {
+      let tally = tallies[arrow.message] ?? (completesQuorum(arrow) ? quorum(completedBy: arrow) : nil)
+      let hasNews = !rounds.contains(arrow.departure) && !wordsWithCommit(of: arrow).isEmpty
+      guard let words = tally ?? (hasNews ? newCommit(in: arrow).map(words(ofCommit:)) : nil),
+        let text = placer.place(words, asSecondLineOf: first, on: canvas)
       else { continue }
-      (request.words, request.need) = (["+ " + words(ofCommit: index)], .never)
-      guard let text = placer.place([request], on: canvas).placed.first?.text else { continue }
-      told.insert(arrow.departure)
-      canvas.add(.text(legible(text, canvas.theme)), Tag(.label, message: arrow.message, style: "cargo"), in: .text)
+      rounds.insert(arrow.departure)
+      let style = tally == nil ? "news of a commit" : "tally of \(arrow.messageClass.word)"
+      canvas.add(.text(legible(text, canvas.theme)), Tag(.label, style: style), in: .text)
     }
   }
 

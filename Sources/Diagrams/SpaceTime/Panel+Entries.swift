@@ -8,8 +8,10 @@ import Timelines
 extension Panel {
   /// A longer command would hide its lane.
   private static let longestEntry = 8
+  /// Of a cross or a diamond with its halo, in pixels.
+  private static let radiusOfSigns = 11.0
 
-  /// Where the lines of a gist have words, a cell wherever a drawn message brings a follower a command. A lane without one would seem to lack
+  /// Where the lines of a gist have words, a cell wherever a drawn message brings a follower a command, and where its leader has stored that. A lane without one would seem to lack
   /// the entry: there are none where one has no room, or would stand for several commands.
   static func cells(
     for arrows: [Arrow], beside pills: [PillLayout], _ story: DrawnRun, _ axes: Axes, _ style: Style, _ canvas: Canvas
@@ -21,7 +23,17 @@ extension Panel {
     let laden = arrows.filter {
       $0.messageClass == .append && $0.fate == .received && story.contains($0.end)
         && $0.end != story.overwritingOfHeadline?.at && !story.deposes($0)
-    }.compactMap { arrow in story.commands(storedAt: arrow.arrival).map { (arrow: arrow, commands: $0) } }
+    }.compactMap { arrow in
+      (story.commands(storedAt: arrow.arrival) ?? story.value(acceptedWith: arrow)).map { (arrow: arrow, commands: $0) }
+    }
+    let drawn = Set(laden.map(\.arrow.message))
+    let hasUnseenAcceptance =
+      story.dialect.capabilities.has(.decree)
+      && story.arrows.contains {
+        $0.messageClass == .append && !drawn.contains($0.message) && axes.lanes.contains($0.target)
+          && story.contains($0.end) && story.value(acceptedWith: $0) != nil
+      }
+    if hasUnseenAcceptance { return [] }
     var cells: [PillLayout] = []
     let height = axes.orientation == .down ? Metrics.pillHeight : 2 * style.ribbon - 2
     func width(_ words: String) -> Double {
@@ -40,17 +52,33 @@ extension Panel {
           isTossed: false, isEntry: true))
       return true
     }
+    func isBesideSign(_ step: NodeStep, _ words: String, of kinds: [EventKind]) -> Bool {
+      let reach = axes.along(Point(width(words), height)) / 2 + radiusOfSigns
+      return (story.nodeEvents[step.node] ?? []).contains {
+        kinds.contains($0.kind) && story.contains($0.time)
+          && abs(axes.time.position($0.time) - axes.time.position(step.at)) < reach
+      }
+    }
     for (arrow, commands) in laden {
       // A witness stores an entry without its command.
       if commands.isEmpty, laden.allSatisfy({ $0.arrow.departure != arrow.departure || $0.commands.isEmpty }) {
         continue
       }
       guard let command = commands.first, commands.count == 1, command.count <= longestEntry, arrow.wait == .zero,
+        !isBesideSign(arrow.arrival, command, of: [.decide]),
         place(command, on: arrow.target, at: axes.point(arrow.end, arrow.target))
       else { return [] }
     }
     // A follower that has it from before counts for the majority, and may have no line at all.
     guard let first = cells.first, let bringer = laden.first(where: { !$0.commands.isEmpty })?.arrow else { return [] }
+    // The leader counts itself.
+    for step in Set(laden.map(\.arrow.departure)).sorted(by: { ($0.at, $0.node) < ($1.at, $1.node) }) {
+      guard let commands = story.commands(storedAt: step), commands.count == 1, commands[0].count <= longestEntry
+      else { continue }
+      let signs: [EventKind] = [.state, .crash, .stop, .pause, .resume, .restart, .commit, .note]
+      if isBesideSign(step, commands[0], of: signs) { continue }
+      _ = place(commands[0], on: step.node, at: axes.point(step.at, step.node))
+    }
     // Whoever gets it by a message that is left out would seem to have missed it.
     for node in axes.lanes where !laden.contains(where: { $0.arrow.source == node }) {
       guard let step = story.step(inWhich: node, storesTheSameAs: bringer.arrival),
@@ -92,6 +120,15 @@ extension DrawnRun {
     return (held.index, held.term) == (brought.index, brought.term)
   }
 
+  /// Where a single value is decided and no log kept: that of a proposal which its receiver acknowledges.
+  fileprivate func value(acceptedWith proposal: Arrow) -> [String]? {
+    guard dialect.capabilities.has(.decree), proposal.fate == .received, !proposal.detail.isEmpty, !isDuel else {
+      return nil
+    }
+    let later = arrows[arrows.partitioningIndex { $0.start >= proposal.end }...].prefix { $0.start == proposal.end }
+    return later.contains { $0.source == proposal.target && $0.messageClass == .ok } ? [proposal.detail] : nil
+  }
+
   /// The commands that a node adds to its log in a step; nil where it adds no entry at all.
   fileprivate func commands(storedAt step: NodeStep) -> [String]? {
     let events = nodeEvents[step.node] ?? []
@@ -115,8 +152,9 @@ extension Canvas {
 extension Legend {
   static func cellEntries(_ panels: [Panel]) -> [Page.LegendEntry] {
     guard let cell = panels.flatMap(\.pills).first(where: \.isEntry), let width = cell.rect?.width else { return [] }
+    let isLogged = !panels[0].story.dialect.capabilities.has(.decree)
     return [
-      Page.LegendEntry(words: "stored in its log", swatchWidth: width) { canvas, point in
+      Page.LegendEntry(words: isLogged ? "stored in its log" : "accepted", swatchWidth: width) { canvas, point in
         canvas.drawCell(Rect(center: point + Point(width / 2, 0), width: width, height: 15), cell.text, Tag(.legend))
       }
     ]

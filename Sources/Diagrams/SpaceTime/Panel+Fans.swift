@@ -7,7 +7,7 @@ import Timelines
 // Which messages share a label, and which get theirs first.
 
 extension Panel {
-  /// Whether it is the only line of a request that went to all; or of a leader's first round, or a phase of a single decree, that has lines
+  /// Whether it is the only line of a request that went to all, or one of a few beside such a line; or of a leader's first round, or a phase of a single decree, that has lines
   /// to only some of the lanes at which it arrives: nobody else would seem to be told.
   func standsForBroadcast(_ arrow: Arrow) -> Bool {
     let isPhase = story.showsGist && !story.isDuel && story.dialect.capabilities.has(.decree) && !arrow.isAnswer
@@ -19,9 +19,14 @@ extension Panel {
       other.departure == arrow.departure && other.type == arrow.type && other.detail == arrow.detail
     }
     let (sent, drawn) = (story.arrows.filter(isAlike), arrows.map(\.arrow).filter(isAlike))
+    // Beside a rival that says so, a winner that does not would seem to ask fewer.
+    let asks = Dictionary(grouping: arrows.map(\.arrow).filter { $0.messageClass == .ask }, by: \.departure).values
     let isThinned =
       arrow.messageClass == .ask && !isPhase
-      ? drawn.count == 1 : drawn.count < sent.count { $0.fate == .received && axes.lanes.contains($0.target) }
+      ? drawn.count == 1
+        || story.showsGist && drawn.count < sent.count { $0.fate == .received }
+          && asks.contains { $0.count == 1 && $0[0].term == arrow.term }
+      : drawn.count < sent.count { $0.fate == .received && axes.lanes.contains($0.target) }
     return isThinned && !(backdrop.map(\.arrow) + stubs.map(\.arrow)).contains(where: isAlike)
       && Set(sent.map(\.target) + [arrow.source]).count == story.timeline.nodes.count
   }

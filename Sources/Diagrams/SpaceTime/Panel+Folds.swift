@@ -50,6 +50,10 @@ extension Panel {
         story.facts.leaderships.contains { $0.node == node && $0.stretch.from < fold.to && fold.from < $0.stretch.to }
       }
       let who = allLead ? story.dialect.noun(.leader).many : "nodes"
+      let throughout = story.facts.leaderships.count { $0.stretch.from <= fold.from && fold.to <= $0.stretch.to }
+      if allLead, senders.count > 1, throughout == senders.count {
+        return ["\(length) more with \(Wording.count(throughout, who, plural: who))"] + leftOut
+      }
       let whose = senders.count > 1 ? " of \(Wording.count(senders.count, who, plural: who))" : ""
       let counted =
         count == 1
@@ -62,10 +66,12 @@ extension Panel {
     let asksForLeader = story.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false
     if let vacancy, asksForLeader {
       // It must not be taken for the whole of that time, which a headline tells.
-      return [
-        "\(length)\(vacancy.length > fold.to - fold.from ? " more" : "") with no \(story.dialect.word(.leader))",
-        length,
-      ]
+      let words =
+        "\(length)\(vacancy.length > fold.to - fold.from ? " more" : "") with no \(story.dialect.word(.leader))"
+      let isTimed = axes.lanes.contains { node in
+        story.nodeEvents[node]?.contains { $0.kind == .timer && $0.time == fold.to } ?? false
+      }
+      return (isTimed ? [words + ", while the timers run"] : []) + [words, length]
     }
     return story.showsChains ? leftOut : ["\(length) without a change", length]
   }

@@ -426,7 +426,7 @@ extension Panel {
     where story.showsKeyMessages && story.facts.outages.count <= 2
       && lane.stretches.contains { $0.condition == .paused && $0.to == stretch.from }:
       deed = ("wakes", theme.ink)
-    case .up(.candidate) where style.terms == .none && style.isOverview && story.severance == nil:
+    case .up(.candidate) where style.terms == .none && style.isOverview:
       // Who wins is named as the leader; of those who lose beside it, one whose ribbon is seen, and too short for its word.
       let election = story.facts.elections.first {
         $0.candidacies.contains { $0.node == lane.node && $0.start == stretch.from }
@@ -434,7 +434,7 @@ extension Panel {
       guard let election,
         !story.facts.leaderships.contains(where: { $0.node == lane.node && $0.stretch.from == stretch.to }),
         stretch.to < story.to,
-        election.start == stretch.from && [.split, .failed].contains(election.outcome)
+        election.start == stretch.from && [.split, .failed].contains(election.outcome) && story.severance == nil
           || !isHidden(stretch, of: lane.node) && axes.time.position(stretch.to) - axes.time.position(stretch.from) < 66
       else { return nil }
       deed = ("\(story.dialect.words[.stand].one) \(story.dialect.short(election.term)), in vain", theme.ask)

@@ -37,7 +37,15 @@ extension Panel {
       guard let first = pill.changes.first, let last = pill.changes.last else { continue }
       let across = axes.across(pill.node)
       let bracket = axes.rect(along: first, last, across: across - style.ribbon, across + style.ribbon).inset(by: -2)
-      var text = placer.place(near: bracket, [pill.words], color: canvas.theme.ink, on: canvas)
+      // Before they cross a line, they stand beyond those that end at the change.
+      let reaches =
+        isStory
+        ? [bracket]
+        : [0.0, 8, 16].map { Rect(center: bracket.center, width: bracket.width + 2 * $0, height: bracket.height) }
+      var text: Text?
+      for reach in reaches where text == nil {
+        text = placer.place(near: reach, [pill.words], color: canvas.theme.ink, on: canvas)
+      }
       if text == nil, mayCrossLine {
         text = placer.place(
           beside: bracket, [pill.words], weight: .semibold, color: canvas.theme.ink, limit: 60, on: canvas)
@@ -87,8 +95,9 @@ extension Panel {
     // In a story every message has the first claim to its words.
     if !isStory { drawTimeouts(with: &placer, on: &canvas) }
     if style.labels == .none { return [] }
-    let requests = requests(canvas.theme)
-    let result = placer.place(requests, on: canvas)
+    let result = placer.place(requests(canvas.theme), on: canvas)
+    drawSecondLines(below: result.placed, with: &placer, on: &canvas)
+    drawWordsOfLateVotes(with: &placer, on: &canvas)
     if isStory { drawTimeouts(with: &placer, on: &canvas) }
     for placement in result.placed {
       // What it brings does not say what a message is called.
@@ -96,13 +105,13 @@ extension Panel {
         let arrow = layout.arrow
         let values =
           (arrow.saysDetail || story.showsChains ? [arrow.detail] : []) + wordsWithCommit(of: arrow).suffix(1)
+          + Self.tersestToAll
         return arrow.message == placement.message
           && (values + [cargo(of: arrow), story.dialect.short(arrow.term)]).contains(placement.text.string)
       }
       let tag = Tag(.label, message: placement.message, style: isCargo ? "cargo" : nil)
       canvas.add(.text(legible(placement.text, canvas.theme)), tag, in: .text)
     }
-    drawCommits(beside: result.placed, of: requests, with: &placer, on: &canvas)
     return result.dropped
   }
 
@@ -265,10 +274,11 @@ extension Panel {
         withTerm: style.labelsWithTerm && (!isPreVote || story.facts.isImported), carrying: cargo, in: story.dialect)
       // Among the requests of an enlargement a bare "x1" would not be known for an answer.
       let whole = isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : withValue(words, of: arrow)
-      let toAll = standsForBroadcast(arrow) ? whole.prefix(2).filter { $0 != cargo }.map { $0 + " to all" } : []
+      let toAll = standsForBroadcast(arrow) ? wordsToAll(of: arrow, whole.prefix(2).filter { $0 != cargo }) : []
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
         words: self.words(of: arrow, called: words[0], whereHeld: held) + self.words(ofDeposing: arrow)
+          + self.words(ofSpentVote: arrow)
           + (decides && !(story.dialect.capabilities.has(.decree) && !cargo.isEmpty)
             ? [tally ?? "\(arrow.short): \(quorum(completedBy: arrow))"] : [])
           + decisiveWords + toAll + wordsWithCommit(of: arrow) + (whole.isEmpty ? words : whole),
@@ -277,15 +287,31 @@ extension Panel {
           messageClass: arrow.messageClass, type: arrow.type,
           traits: [
             tellsLoss, arrow.isUnread, arrow.isTelling, isEvident, decides || !decisiveWords.isEmpty, qualifies(arrow),
-            toAll.isEmpty,
+            toAll.isEmpty, toAll.count > 2,
           ],
           fan: cargo.isEmpty ? nil : fan(arrow)),
         name: cargo.isEmpty ? arrow.type : cargo, weight: pen.labelWeight,
         color: arrow.isTelling || tinted.contains(arrow.message) ? theme.ink : pen.color,
-        need: speaksForItself(arrow) || story.isDuel && arrow.isAnswer && !cargo.isEmpty ? .always : .onceInFan,
+        need: need(of: arrow, carrying: cargo),
         twins: twins(of: arrow, carrying: cargo),
         sides: !isLabelledGist ? (0, 3) : arrow.isAnswer ? (9, 0) : (0, 9), isOfReceiver: tally != nil)
     }
+  }
+
+  /// "RequestVote t2 to all"; of a single line between the close lanes of a story "asks all" at least.
+  private func wordsToAll(of arrow: Arrow, _ words: [String]) -> [String] {
+    let isAlone = arrows.count { $0.arrow.departure == arrow.departure } == 1
+    let mayBeTerse = axes.orientation == .down && arrow.messageClass == .ask && story.showsGist && isAlone
+    return words.map { $0 + " to all" } + (mayBeTerse ? ["\(arrow.short) to all"] + Self.tersestToAll : [])
+  }
+
+  /// They do not say what a message is called.
+  private static let tersestToAll = ["asks all", "to all"]
+
+  private func need(of arrow: Arrow, carrying cargo: String) -> LabelPlacer.Need {
+    if speaksForItself(arrow) || story.isDuel && arrow.isAnswer && !cargo.isEmpty { return .always }
+    // Of a round that has left before the page begins only scraps are seen, too close together for words.
+    return axes.orientation == .right && arrow.messageClass == .append && arrow.start < story.from ? .never : .onceInFan
   }
 
   /// For a message of the type that an adversary holds back. Its refusal would seem to answer what has come with it.

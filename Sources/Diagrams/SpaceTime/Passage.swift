@@ -114,14 +114,14 @@ struct Passage {
       overview.callouts.allSatisfy({ $0.at == crash || window.contains($0.at) })
     else { return nil }
     var passage = self
-    passage.window.from = max(crash - story.typicalLatency, story.from)
+    passage.window.from = max(crash - Elapsed(microseconds: story.typicalLatency.microseconds / 2), story.from)
     return passage
   }
 
   /// Where it shows a node that asks in vain behind a cut: with the message by which that follows again.
   func untilReturn(in story: DrawnRun) -> Passage {
     guard story.facts.leaderships.count == 1, let ask = arrows.first(where: { $0.messageClass == .ask }),
-      let call = story.arrows.first(where: { $0.target == ask.source && $0.start > window.to && story.bringsBack($0) }),
+      let call = story.arrows.first(where: { $0.target == ask.source && $0.end > window.to && story.bringsBack($0) }),
       call.end <= story.to
     else { return self }
     var passage = self
@@ -254,6 +254,16 @@ struct Passage {
   func laid(on lanes: [NodeID], in overview: Overview) -> Passage {
     let story = overview.story
     let (essentials, withoutFallen) = (essentials(in: story), story.roundWithoutFallen)
+    // A round that has the plot to itself, and no lane far from its leader, goes to all.
+    func isWhole(_ greeting: Arrow) -> Bool {
+      !greeting.isLost && losers.isEmpty
+        && arrows.allSatisfy { other in
+          other.departure == greeting.departure
+            ? other.isLost || abs(lanes.way(of: other)) <= 2
+            : other.end <= greeting.start || other.start > window.to
+              || other.start > greeting.start + story.typicalLatency * 2
+        }
+    }
     var passage = self
     passage.arrows.removeAll { arrow in
       if arrow == stray {
@@ -267,7 +277,7 @@ struct Passage {
       guard !essentials.contains(arrow), !isTold, !story.leavesOutParticipant(arrow), !withoutFallen.contains(arrow)
       else { return false }
       guard let from = lanes.firstIndex(of: arrow.source), let to = lanes.firstIndex(of: arrow.target),
-        abs(from - to) == 1
+        abs(from - to) == 1 || isWhole(arrow)
       else { return true }
       if arrow.fate == .lost(.down), arrow.messageClass == .yes { return false }
       if arrow.isDoomed {
@@ -300,7 +310,9 @@ struct Passage {
     let causality = Causality(story.part(from: window.from, to: window.to))
     var passage = self
     for answer in arrows where answer.isAnswer {
-      guard let question = causality.cause(of: answer), question.source == answer.target,
+      // Where nobody votes, a node consents when it has heard enough others.
+      guard answer.messageClass != .yes || story.dialect.capabilities.hasVotes || !story.facts.hasRoles,
+        let question = causality.cause(of: answer), question.source == answer.target,
         window.contains(question.start), !passage.arrows.contains(where: { $0.message == question.message })
       else { continue }
       if answer.messageClass == .no, !answer.isLost, !causality.changesReceiver(answer) {
@@ -312,7 +324,7 @@ struct Passage {
     return passage
   }
 
-  /// Of a candidate whose votes are spared: its request to a lane beside it, the answer if that comes while it stands,
+  /// Of a candidate whose votes are spared: its request to a lane beside it, the answer if that is a refusal or comes while it stands,
   /// and the message that ends its candidacy.
   private func tale(ofLoser node: NodeID, on lanes: [NodeID], in story: DrawnRun) -> [Arrow] {
     let candidacy = story.facts.elections.flatMap(\.candidacies).first { $0.node == node && window.contains($0.start) }
@@ -327,7 +339,12 @@ struct Passage {
     let ask = asks.first { !losers.contains($0.target) } ?? asks.first
     let answer = near.first { $0.isAnswer && $0.source == ask?.target && $0.start == ask?.end }
     let ending = near.first { $0.target == node && $0.end == candidacy.end && lanes.contains($0.source) }
-    return [ask, answer.flatMap { $0.end < candidacy.end ?? .never ? $0 : nil }, ending].compactMap(\.self)
+    // Of so short a candidacy, the line would start under the pill of the next term.
+    if candidacy.end.map({ ($0 - candidacy.start) * 2 < story.typicalLatency }) == true {
+      return [ending].compactMap(\.self)
+    }
+    let told = answer.flatMap { $0.messageClass == .no || $0.end < candidacy.end ?? .never ? $0 : nil }
+    return [ask, told, ending].compactMap(\.self)
   }
 
   /// Its time, with half a latency before and after it; with more where its messages would lie too flat without, but not so much that

@@ -77,6 +77,29 @@ struct PlainStrip {
       opening: StripForm.opening(of: overview, isEnlarged: !crowds.isEmpty))
   }
 
+  /// Above the ``Overview/viewChange``, those who lead or have a remark and one more, with what the primaries send them. Nil where there is none, or that is much.
+  init?(viewChangeOf plain: Overview, in whole: DrawnRun) {
+    guard let zoom = plain.viewChange else { return nil }
+    let plain = plain.withFirstCommits
+    let facts = plain.story.facts
+    let needed = Set(
+      facts.leaderships.map(\.node) + plain.callouts.compactMap(\.node) + facts.notes.compactMap(\.node)
+        + facts.requests.flatMap(\.attempts).map(\.node))
+    let busy = plain.order.filter(needed.contains)
+    let lanes = busy + (busy.count < 3 ? zoom.frame.order.filter { !busy.contains($0) }.prefix(1) : [])
+    let fallen = lanes.filter { !zoom.frame.order.contains($0) }
+    guard let (few, row) = plain.narrowed(to: fallen + zoom.frame.order.filter(lanes.contains)) else { return nil }
+    (overview, bystanders, zooms, votes, ticks) = (few, row, [zoom], nil, RoundTicks())
+    let heard = few.arrows.filter {
+      $0.messageClass == .append && $0.fate == .received && lanes.contains($0.source) && lanes.contains($0.target)
+    }
+    guard heard.count <= CausalChains.crowd else { return nil }
+    lines = heard
+    leftOut = Legend.entry(
+      counting: whole.arrows.filter { !heard.contains($0) }, besides: few.story.endsLeftOut(of: whole),
+      opening: StripForm.opening(of: few, isEnlarged: true))
+  }
+
   /// Of a real cluster: the overview has the ``DecisiveArrows``, and an enlargement is there only where it can show more.
   init(decisiveOf plain: Overview) {
     let decisive = DecisiveArrows(in: plain.story)

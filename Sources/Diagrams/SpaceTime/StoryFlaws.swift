@@ -29,10 +29,12 @@ enum StoryFlaws {
   private static func cost(ofLinesIn panel: Panel) -> Double {
     let broken = panel.pills.reduce(0) { $0 + panel.lines(behind: $1) }
     // A bold line that cuts another one makes a knot.
-    let crossings = panel.arrows.reduce(0) { $0 + $1.bridges.count * ($1.arrow.messageClass == .yes ? 3 : 1) }
-    let barePills = (panel.style.terms == .all ? 0 : 12) + (panel.style.hasCells ? 0 : 10)
+    let crossings = panel.arrows.reduce(0) {
+      $0 + $1.bridges.count * ($1.arrow.messageClass == .yes ? 4 : 3)
+    }
+    let barePills = (panel.style.terms == .all ? 0 : 12) + (panel.style.hasCells ? 0 : 20)
     return Double(
-      5 * (broken + panel.linesOverClients) + 3 * panel.mergedLines + 2 * panel.clashingHeads + crossings + barePills)
+      5 * (broken + panel.linesOverClients) + 6 * panel.mergedLines + 6 * panel.clashingHeads + crossings + barePills)
   }
 
   private static func cost(ofWordsIn panel: Panel, _ items: [Item]) -> Double {

@@ -47,6 +47,7 @@ struct StoryForm {
     }
     func chain() -> Scene? { options.enlargements && options.nodes.isEmpty ? thinned(whole.alongLongChain) : nil }
     if options.enlargements, let busy = story.withoutUpkeep, let scene = thinned(busy) ?? chain() { return scene }
+    if options.enlargements, let scene = thinned(story.withoutListeners) { return scene }
     return scene(of: story, in: whole, options, canvas, isForced: isForced) ?? chain()
   }
 
@@ -135,13 +136,20 @@ struct StoryForm {
     let leftOut = Legend.entry(
       counting: spared.filter { !pale.contains($0.message) },
       besides: story.chosen == nil ? [] : leftOut(besideChainIn: panels), opening: "not drawn")
+    let bundle = [listeners?.legend(in: story)].compactMap(\.self)
     bottom = page.drawLegend(
-      Legend.entries(panels, on: canvas) + leftOut + Legend.entry(ofIdleNodesIn: story), from: bottom + 20, on: &canvas)
+      Legend.entries(panels, on: canvas) + bundle + leftOut + Legend.entry(ofIdleNodesIn: story), from: bottom + 20,
+      on: &canvas)
     let account = story.account(of: panels, with: plan.columns.flatMap(\.arrows))
     // The picture is of the whole run, with bands for its ends; its axis is that of the story.
     let scene = SpaceTimeFigure.finish(
       canvas, story, options, height: bottom, account: account, panels: panels, of: whole)
     return (scene, panels)
+  }
+
+  /// Those for which a gist has no lanes, although they have messages.
+  private var listeners: Bystanders? {
+    story.showsGist ? Bystanders(Set(whole.nodes).subtracting(plan.order), below: plan.order, of: story) : nil
   }
 
   /// The nodes and the signs that the story of a ``LongChain`` leaves out.
@@ -177,7 +185,9 @@ struct StoryForm {
     let left = shift + Double(index) * (width - 10)
     // Where two lanes leave room, what clients ask for gets it.
     let hasClients = story.localEvents.contains { $0.event.kind == .request && $0.event.node == order.first }
-    let room = story.showsGist || story.hasTwoPhases || order.count > 3 ? roomForClients(canvas) : 0
+    let room =
+      (story.showsGist || story.hasTwoPhases || order.count > 3 ? roomForClients(canvas) : 0)
+      + (listeners == nil ? 0 : Bystanders.width)
     let firstLane = grid.firstLane + left + room + (grid.hasMargin && order.count == 2 && hasClients ? 40 : 0)
     let gap = grid.laneGap - (room + (grid.hasMargin ? 0 : shift)) / Double(max(order.count - 1, 1))
     var axes = Axes(
@@ -216,8 +226,11 @@ struct StoryForm {
     let phases = Phases(of: run)?.draw(from: Metrics.downAxis + left + 4, time, .down, on: &canvas) ?? []
     // A disc may stand a little beyond the end of the plot, but not on a band.
     let band = own.isEmpty ? [] : [ends.band(below: panel)].compactMap(\.self)
+    let bundle = listeners?.draw(atX: Metrics.downAxis + left + 30, baseline: top + 16, time, on: &canvas)
     var lowest = 0.0
-    panel.draw(on: &canvas, avoiding: phases + band + notes.flatMap(\.ties), with: own, page) { [panel] discs, canvas in
+    panel.draw(
+      on: &canvas, avoiding: phases + band + [bundle].compactMap(\.self) + notes.flatMap(\.ties), with: own, page
+    ) { [panel] discs, canvas in
       let boxes = drawDiscs(discs, at: x, beside: panel, page, on: &canvas)
       lowest = boxes.map(\.center.y).max() ?? 0
       return boxes

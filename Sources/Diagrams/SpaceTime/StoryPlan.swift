@@ -55,7 +55,7 @@ struct StoryPlan {
   /// The handicap of a gist whose remarks stand below it.
   private static let remarksBelow = 22.0
   /// The bold lines of an election are what a reader follows.
-  private static let voteCosts = LaneOrder.VoteCosts(crossing: 2, passing: 0.5)
+  private static let voteCosts = LaneOrder.VoteCosts(crossing: 2, passing: 0.5, merging: 5)
   /// The tilts that are tried for a gist, with their handicaps. Between close lanes few messages need to be steep to stand apart.
   private static let gistTilts = (
     ofMany: [(21.5, 0.0), (tilts.most, 0)], ofFew: [(tilts.most, 0.0), (30, 1), (36, 2), (42, 3), (48, 4)]
@@ -138,7 +138,8 @@ struct StoryPlan {
       let gist = Gist(of: story, refusal: refusal, sparesGreetings: true)
       // A heartbeat that nobody misses is not worth two tears.
       let harmless = gist.exchanges.filter { story.showsIncidents && story.withoutHarmlessLosses($0) == nil }
-      return gist.arrows.filter { [harmless = Set(harmless.flatMap(\.arrows))] in !harmless.contains($0) }
+      let spared = Set(harmless.flatMap(\.arrows))
+      return gist.arrows.filter { !spared.contains($0) && given.contains($0.source) && given.contains($0.target) }
     }
     let arrows = gist(.omitted)
     func orders(without spared: Set<Arrow>) -> [(order: [NodeID], excess: Double)] {
@@ -161,7 +162,7 @@ struct StoryPlan {
       vote.messageClass == .yes
         && story.facts.leaderships.contains { $0.node == vote.target && $0.stretch.from < vote.end }
     }
-    return choices.map { order, excess in
+    return choices.prefix(arrows.count <= few ? choices.count : 5).map { order, excess in
       // Among six nodes and more an empty first round would cut a late vote: it is shown to the lanes beside its leader.
       func isFar(_ arrow: Arrow) -> Bool {
         story.nodes.count > 5 && hasLateVote && arrow.detail.isEmpty && story.isGreeting(arrow)
@@ -202,11 +203,13 @@ struct StoryPlan {
           plan.scale > scale * 1.05
         else { continue }
         scale = plan.scale
-        let cost = handicap + 0.7 * excess + StoryFlaws.cost(ofFall: plan.fall)
+        let cost = handicap + 0.4 * excess + StoryFlaws.cost(ofFall: plan.fall)
         ways.append(Way(handicap: cost + (isSecondChoice ? remarksBelow : 0)) { plan })
       }
     }
-    return Array(ways.sorted { $0.handicap < $1.handicap }.prefix(isSecondChoice ? 3 : 7))
+    // A layout of many messages takes long.
+    let most = isSecondChoice ? 3 : orders[0].folding.arrows.count <= few ? 13 : 7
+    return Array(ways.sorted { $0.handicap < $1.handicap }.prefix(most))
   }
 
   /// The grids of one column, that with remarks beside the lanes first; and that of two columns, where lanes are few enough.
@@ -339,7 +342,7 @@ struct StoryPlan {
       threshold: run.showsGist ? 130 : folding.arrows.count > 36 ? 60 : 100,
       // Steps without events are as long as others.
       maximumFolds: run.facts.header.isOrder ? 0 : 40,
-      shortestTail: Elapsed(microseconds: (run.to - run.from).microseconds / (isOver ? 1 : 5)))
+      shortestTail: Elapsed(microseconds: (run.to - run.from).microseconds / (isOver ? 1 : run.showsGist ? 6 : 5)))
     return Column(run: run, arrows: arrows, time: time)
   }
 

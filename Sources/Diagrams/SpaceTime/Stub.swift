@@ -49,13 +49,14 @@ struct Stub {
 
 extension Panel {
   /// Among key messages with words: for the decisions, commits, steps and lines whose causes have no line. None where stages say what
-  /// nodes wait for.
+  /// nodes wait for, or the ribbon of a change of view.
   func stubs(by layouter: ArrowLayouter) -> [Stub] {
     guard story.showsChains, style.labels == .all, story.coins == nil, stagedStretches.isEmpty else { return [] }
     let causality = Causality(story)
     var known = Set((arrows + backdrop).map(\.arrow.message))
     let signs = marks.filter { [.decision, .commit].contains($0.kind) || $0.isMilestone }
-    let all = signs.map { NodeStep(node: $0.node, at: $0.at) } + arrows.map(\.arrow.departure)
+    let all =
+      signs.map { NodeStep(node: $0.node, at: $0.at) } + arrows.map(\.arrow).filter { !isOffer($0) }.map(\.departure)
     let steps = all.filter { step in story.told.contains { $0.at == step.at } } + all
     let causes = steps.compactMap(causality.cause).filter {
       lanes[$0.source] != nil && $0.wait == .zero && known.insert($0.message).inserted
@@ -74,6 +75,15 @@ extension Panel {
     }
     // One alone is not worth its entry in the legend.
     return stubs.count > 1 ? stubs : []
+  }
+
+  /// Whether it is a consent that leaves the ribbon of a candidate.
+  private func isOffer(_ arrow: Arrow) -> Bool {
+    arrow.messageClass == .yes
+      && lanes[arrow.source]?.stretches.contains {
+        $0.condition == .up(.candidate) && $0.from < arrow.start && arrow.start < $0.to
+      }
+        == true
   }
 
   func drawStubs(on canvas: inout Canvas) {

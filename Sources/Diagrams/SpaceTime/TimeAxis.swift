@@ -24,8 +24,9 @@ struct TimeAxis {
     for window in axes.time.windows where window.end - window.start > 4 {
       let step = self.step(in: window, usually: step)
       let ticks = step.ticks(from: window.from, to: window.to)
-      // A stub without a number would be a speck.
-      guard window.end - window.start > 14 || !ticks.isEmpty || !isDown else { continue }
+      // A stub without a number would be a speck; so would a lone number below the last band of a gist.
+      let isTail = story.showsGist && last != nil && window.end == axes.time.end
+      guard window.end - window.start > 14 || !ticks.isEmpty && !isTail || !isDown else { continue }
       canvas.stroke(
         .line(
           axes.point(along: window.start, across: across),

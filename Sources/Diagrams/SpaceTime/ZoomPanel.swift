@@ -105,7 +105,7 @@ struct ZoomPanel {
   /// From lane to lane, in pixels. Where most lanes are ribbons, lines need more room to be seen between them.
   private static func gap(between lanes: [NodeID], of part: DrawnRun) -> Double {
     let ribbons = lanes.count { Lane($0, in: part).stretches.contains(where: \.condition.isRibbon) }
-    let usual = part.isDuel && lanes.count == 3 ? 78.0 : part.showsGist && lanes.count < 9 ? 50 : 42
+    let usual = part.isDuel && lanes.count == 3 ? 78.0 : part.showsGist && lanes.count < 10 ? 50 : 42
     return max(usual, 2 * ribbons > lanes.count ? 56 : 0, Metrics.rightZoomGap - 11 * Double(max(lanes.count - 3, 0)))
   }
 
