@@ -12,6 +12,8 @@ struct Bystanders {
   static let height = 28.0
   /// What the column takes from the lanes of a story, in pixels.
   static let width = 44.0
+  /// Of the words in the row; a longer line is hard to read.
+  private static let mostLetters = 85
 
   /// Nil where there are none, or a cut parts one of them from the last of `lanes`, below which they stand.
   init?(_ nodes: Set<NodeID>, below lanes: [NodeID], of story: DrawnRun) {
@@ -46,7 +48,9 @@ struct Bystanders {
     let room = time.unfolded(row)
     let role = role(in: story)
     let names = nodes.map { story.timeline.name($0) }.joined(separator: ", ")
-    let words = ["\(names): \(role)", role].first { canvas.width($0, size: Metrics.smallSize) + 40 <= room.width }
+    let words = ["\(names): \(role)", role].first {
+      $0.count <= Self.mostLetters && canvas.width($0, size: Metrics.smallSize) + 40 <= room.width
+    }
     let gap = (from: room.minX + 14, to: room.minX + 26 + canvas.width(words ?? "", size: Metrics.smallSize))
     drawLines(time, without: words == nil ? nil : gap, on: &canvas) { Point($0, y + $1) }
     canvas.text(

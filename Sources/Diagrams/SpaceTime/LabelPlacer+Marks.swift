@@ -143,7 +143,10 @@ extension LabelPlacer {
       let text = Text(
         [run], size: Metrics.smallSize, at: middle + axes.point(along: shift, across: 0),
         anchor: !isDown ? .middle : side > 0 ? .start : .end, halo: Text.Halo(color: halo, width: 2.2), extent: extent)
-      guard coverage(of: text) == 0 else { continue }
+      let air = OrientedBox(text).grown(by: 0, lengthwise: 4)
+      guard coverage(of: text) == 0,
+        isDown || !obstacles.messages.near(air.bounds).contains(where: { air.isTouched(by: $0.segment) })
+      else { continue }
       take(text)
       obstacles.crosses.insert([line.bounds.inset(by: -1)])
       return text

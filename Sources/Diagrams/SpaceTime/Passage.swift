@@ -254,16 +254,6 @@ struct Passage {
   func laid(on lanes: [NodeID], in overview: Overview) -> Passage {
     let story = overview.story
     let (essentials, withoutFallen) = (essentials(in: story), story.roundWithoutFallen)
-    // A round that has the plot to itself, and no lane far from its leader, goes to all.
-    func isWhole(_ greeting: Arrow) -> Bool {
-      !greeting.isLost && losers.isEmpty
-        && arrows.allSatisfy { other in
-          other.departure == greeting.departure
-            ? other.isLost || abs(lanes.way(of: other)) <= 2
-            : other.end <= greeting.start || other.start > window.to
-              || other.start > greeting.start + story.typicalLatency * 2
-        }
-    }
     var passage = self
     passage.arrows.removeAll { arrow in
       if arrow == stray {
@@ -277,7 +267,7 @@ struct Passage {
       guard !essentials.contains(arrow), !isTold, !story.leavesOutParticipant(arrow), !withoutFallen.contains(arrow)
       else { return false }
       guard let from = lanes.firstIndex(of: arrow.source), let to = lanes.firstIndex(of: arrow.target),
-        abs(from - to) == 1 || isWhole(arrow)
+        abs(from - to) == 1 || mayGoToAll(arrow, on: lanes, in: story)
       else { return true }
       if arrow.fate == .lost(.down), arrow.messageClass == .yes { return false }
       if arrow.isDoomed {
@@ -302,6 +292,23 @@ struct Passage {
     passage.arrows = Array(Set(passage.arrows + told + reported)).inOrderOfSending
     passage.window.to = told.map(\.end).reduce(passage.window.to, max)
     return passage.withoutOrphans(in: story)
+  }
+
+  /// Whether the round of a new leader has the plot to itself and no lane far from that leader, and none of its lines runs along another.
+  private func mayGoToAll(_ greeting: Arrow, on lanes: [NodeID], in story: DrawnRun) -> Bool {
+    let round = arrows.filter { $0.departure == greeting.departure && !$0.isLost }
+    let isAlone = arrows.allSatisfy {
+      $0.departure == greeting.departure || $0.end <= greeting.start
+        || $0.start > greeting.start + story.typicalLatency * 2
+    }
+    // Twice as far in twice the time is the same slope.
+    let doPart = round.allSatisfy { far in
+      let near = round.first { 2 * lanes.way(of: $0) == lanes.way(of: far) }
+      return near.map {
+        abs((($0.end - $0.start) * 2 - (far.end - far.start)).microseconds) * 2 > story.typicalLatency.microseconds
+      } ?? true
+    }
+    return !greeting.isLost && losers.isEmpty && isAlone && doPart && round.allSatisfy { abs(lanes.way(of: $0)) <= 2 }
   }
 
   /// An answer without its question would seem to answer another line. It gets its question back where it changes its receiver or is

@@ -203,7 +203,8 @@ struct StoryPlan {
           plan.scale > scale * 1.05
         else { continue }
         scale = plan.scale
-        let cost = handicap + 0.4 * excess + StoryFlaws.cost(ofFall: plan.fall)
+        // Among many lanes the real layout tells more than the estimate for an order.
+        let cost = handicap + (order.count > 4 ? 0.4 : 0.7) * excess + StoryFlaws.cost(ofFall: plan.fall)
         ways.append(Way(handicap: cost + (isSecondChoice ? remarksBelow : 0)) { plan })
       }
     }
