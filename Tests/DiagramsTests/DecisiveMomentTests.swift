@@ -155,6 +155,20 @@ struct DecisiveMomentTests: SpaceTimeCases {
     #expect(count > 2)
   }
 
+  @Test func `a leader that is asked right before its crash is seen to lead then`() throws {
+    var count = 0
+    for (_, whole, call) in try pictures(of: "zab-leader-crash") where !runsDown(whole) {
+      let scene = overview(of: whole)
+      guard let cross = boxes(in: scene, where: { $0.kind == .crash }).first else { continue }
+      let blanks = scene.items.filter { $0.tag.kind == .halo }.compactMap { item -> Rect? in
+        if case .fill(let path, _) = item.shape { path.bounds } else { nil }
+      }
+      #expect(!blanks.contains { $0.contains(cross.center - Point(5, 0)) }, "\(call)")
+      count += 1
+    }
+    #expect(count > 2)
+  }
+
   @Test func `the wait for a first election is no alarm`() throws {
     for (_, scene, call) in try pictures(of: "raft-election") where !runsDown(scene) {
       let isClean = text(.title, in: scene).hasPrefix("A clean election")

@@ -125,6 +125,14 @@ extension Panel {
       canvas.stroke(
         square, theme.ink, width: 1.6, dash: stretch.provenance == .logged ? [] : [2.6, 2.1],
         Tag(.mark, node: name, style: "stop"), in: .mark)
+    } else if stretch.from > story.from, stretch.provenance == .logged, isAsked(node, rightBefore: stretch.from) {
+      // In the gap before its cross, the request would seem to find the lead over.
+      let centre = axes.point(along: from, across: axes.across(node))
+      canvas.stroke(
+        .cross(in: Rect(center: centre, width: 14, height: 14)), style.paper, width: 5.6, Tag(.halo), in: .mark)
+      drawCross(
+        at: centre, radius: 6, width: 2.4, halo: nil, Tag(.crash, node: name, style: stretch.provenance.word),
+        on: &canvas)
     } else if stretch.from > story.from {
       if stretch.provenance == .logged { squareRibbon(of: node, endingAt: stretch.from, on: &canvas) }
       drawCross(
@@ -133,6 +141,15 @@ extension Panel {
         isInferred: stretch.provenance != .logged, Tag(.crash, node: name, style: stretch.provenance.word), on: &canvas)
     }
     drawRestart(after: stretch, node, to, on: &canvas)
+  }
+
+  /// Whether a leader's ribbon in an overview ends with the crash, and the arrow of a client where the halo of the cross would be.
+  private func isAsked(_ node: NodeID, rightBefore crash: Instant) -> Bool {
+    guard style.isOverview, !story.hasBurstOfRequests,
+      lanes[node]?.stretches.contains(where: { $0.to == crash && $0.isSolid }) == true,
+      let asked = story.nodeEvents[node]?.last(where: { $0.kind == .request && $0.time < crash })?.time
+    else { return false }
+    return story.contains(asked) && axes.time.position(crash) - axes.time.position(asked) < 9
   }
 
   /// Ends a ribbon straight before the cross of a crash, whose round halo would bite into it. A short one keeps its corners.

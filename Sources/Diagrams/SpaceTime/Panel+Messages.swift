@@ -254,10 +254,10 @@ extension Panel {
     story.caption.callouts.contains { $0.at == arrow.end && $0.node == arrow.target }
   }
 
-  /// Whether it is a yes of an enlargement that ends on one which came just before it: two bold lines would be a blot.
+  /// Whether it is a yes of an enlargement that ends on one which came just before it: two bold lines would be a blot. One with a tally stays bold.
   private func runsIntoAnother(_ layout: ArrowLayout) -> Bool {
     guard axes.orientation == .right, !style.isOverview, !story.showsGist, layout.arrow.messageClass == .yes,
-      layout.reachesTarget
+      layout.reachesTarget, tallies[layout.arrow.message] == nil
     else { return false }
     return arrows.contains {
       $0.arrow.messageClass == .yes && $0.reachesTarget && $0.arrow.end < layout.arrow.end

@@ -21,7 +21,7 @@ principles:
   restart: Its term, its vote and its log are on its disk.
   isolation: "A leader cannot see a cut: it only misses the answers."
   pre-vote: It raises its term only once a majority would vote for it.
-  candidacy: A candidate asks all voters. Votes go first come, first served.
+  candidacy: A vote goes to the first to ask, if its log is not behind.
   tie: "No vote is taken back: only the next timeout ends the deadlock."
   victory: A candidate counts its own vote. Nobody votes twice in a term, so only one wins it.
   overlap: A majority is in a higher term, and takes no more entries from the old leader.
