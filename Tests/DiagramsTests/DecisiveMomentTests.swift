@@ -123,12 +123,16 @@ struct DecisiveMomentTests: SpaceTimeCases {
   }
 
   @Test func `the tally of a promise does not pass for that of the bold acceptance`() throws {
-    for (_, scene, call) in try pictures(of: "paxos-basic")
-    where scene.items.contains(where: { $0.tag.style == "tally of yes" }) {
-      let isCounted =
-        scene.items.contains { $0.tag.style == "tally of ok" } || labels(of: scene).contains { $0.words.contains(": ") }
-      #expect(isCounted || scene.saysWhole("completes the quorum"), "\(call)")
+    var count = 0
+    for (_, scene, call) in try pictures(of: "paxos-basic", seeds: 6) {
+      let styles = Set(scene.items.compactMap(\.tag.style))
+      guard styles.contains("tally of yes"), !styles.contains("tally of ok"),
+        !labels(of: scene).contains(where: { $0.words.contains(": ") })
+      else { continue }
+      #expect(scene.saysWhole("completes the quorum"), "\(call)")
+      count += 1
     }
+    #expect(count > 0)
   }
 
   @Test func `a change of view is enlarged on the lanes of its majority, below three lanes and a bundle`() throws {

@@ -132,7 +132,7 @@ struct Overview {
   }
 
   /// Above an enlargement: the same on the lanes of those who lead, stand, fall, have a remark or are `needed`, and of one follower, which
-  /// stands for all; nil where that does not save two of the `count` lanes that would else be drawn.
+  /// stands for all, unless a rival that loses does; nil where that does not save two of the `count` lanes that would else be drawn.
   ///
   /// - Parameter enlarged: the lanes below; the follower is one of them, if possible.
   func withOneFollower(of enlarged: [NodeID], beside needed: Set<NodeID>, ofLanes count: Int) -> (Overview, Bystanders)?

@@ -33,7 +33,7 @@ extension Panel {
     story.showsKeyMessages ? story.arrows.filter { $0.start < fold.to && fold.from < $0.end } : []
   }
 
-  /// "3 heartbeat rounds in 150 ms", "150 ms left out", "150 ms more with no leader": what is true of a fold although messages are under way in it.
+  /// "3 heartbeat rounds in 150 ms", "150 ms left out", "150 ms more with no leader" or "with two leaders": what is true of a fold although messages are under way in it.
   private func words(for fold: TimeMap.Fold, hiding arrows: [Arrow]) -> [String] {
     let length = (fold.to - fold.from).description
     // The windows reach a little into the pause, and a reader will hold this number against the axis.

@@ -55,7 +55,7 @@ struct Panel {
     /// How far behind the end of the axis signs and words may stand, in pixels.
     var overhang = 0.0
 
-    /// Whether followers have cells for the commands that they store.
+    /// Whether nodes have cells for the commands that they store, or the values that they accept.
     var hasCells = true
 
     /// Which changes of term have a pill.

@@ -249,8 +249,8 @@ struct Passage {
   /// The messages that have to be followed, and for which lanes are arranged.
   func essentials(in story: DrawnRun) -> [Arrow] { arrows.filter { !$0.isDoomed && !isGreeting($0, story) } }
 
-  /// The same on lanes in this order: what a wall stops, and the round by which a leader makes itself known, stay where they pass no lane
-  /// and meet no late vote. It ends with the last message or remark that is left.
+  /// The same on lanes in this order: what a wall stops, and the round by which a leader makes itself known, stay where they pass no lane,
+  /// or that round may go to all, and meet no late vote. It ends with the last message or remark that is left.
   func laid(on lanes: [NodeID], in overview: Overview) -> Passage {
     let story = overview.story
     let (essentials, withoutFallen) = (essentials(in: story), story.roundWithoutFallen)
@@ -312,7 +312,7 @@ struct Passage {
   }
 
   /// An answer without its question would seem to answer another line. It gets its question back where it changes its receiver or is
-  /// counted or lost; any other refusal goes.
+  /// counted or lost, but for a consent among primaries; any other refusal goes.
   private func withoutOrphans(in story: DrawnRun) -> Passage {
     let causality = Causality(story.part(from: window.from, to: window.to))
     var passage = self

@@ -28,7 +28,7 @@ enum StoryFlaws {
 
   private static func cost(ofLinesIn panel: Panel) -> Double {
     let broken = panel.pills.reduce(0) { $0 + panel.lines(behind: $1) }
-    // A bold line that cuts another one makes a knot.
+    // Every crossing is a knot, and that of a bold vote the worst.
     let crossings = panel.arrows.reduce(0) {
       $0 + $1.bridges.count * ($1.arrow.messageClass == .yes ? 4 : 3)
     }
