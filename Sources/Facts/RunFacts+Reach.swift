@@ -66,9 +66,11 @@ extension RunFacts {
     return unproven
   }
 
-  /// Stretches in which some node could exchange messages with enough others for a quorum. O(faults × (log faults + nodes²)).
+  /// Stretches in which some node could exchange messages with enough others for a quorum; of a simulated log, who is still recovering does
+  /// not count. O(faults × (log faults + nodes²)), and there O(restarts × events).
   package var quorate: [Stretch] {
-    let faults = outages.map(\.stretch) + cuts.map(\.stretch)
+    let recoveries = hasFaultsAmongPrimaries ? recoveries : []
+    let faults = faults + recoveries.map(\.stretch)
     let moments =
       faults.flatMap { [$0.from, $0.to] } + membershipChanges.map(\.at) + ownMemberships.joined().map(\.from)
     let changes = Set([begin] + moments).filter { begin <= $0 && $0 < end }.sorted()
@@ -79,10 +81,11 @@ extension RunFacts {
     var stretches: [Stretch] = []
     for (from, to) in zip(changes, changes.dropFirst() + [end]) {
       inForce.advance(to: from)
+      let absent = recoveries.filter { $0.stretch.holds(at: from) }.map(\.node)
       let isQuorate = nodeIDs.contains { node in
         if let (sets, needed) = copies { return sets.contains { $0.count { inForce.connects(node, $0) } >= needed } }
         return membership(of: node, at: from).halves.allSatisfy { voters in
-          voters.count { inForce.connects(node, $0) } >= quorums[min(voters.count, nodes.count)]
+          voters.count { inForce.connects(node, $0) && !absent.contains($0) } >= quorums[min(voters.count, nodes.count)]
         }
       }
       guard isQuorate else { continue }

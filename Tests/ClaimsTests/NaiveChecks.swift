@@ -228,7 +228,13 @@ enum NaiveChecks {
       }
       return claim["leader"] == .null
         && vacancy(claim, in: run) { time in
-          run.nodes.contains { run.isMajority(run.reach(of: $0, at: time), for: $0, at: time) }
+          let recovering = run.nodes.filter { node in
+            run.header["system"].text == "viewstamped"
+              && run.events("state", on: node).last { $0.time <= time }?.text("role") == "pre-candidate"
+          }
+          return run.nodes.contains { node in
+            run.isMajority(run.reach(of: node, at: time).filter { !recovering.contains($0) }, for: node, at: time)
+          }
         }
     },
     "is lost": { run, claim in

@@ -151,7 +151,7 @@ enum NaiveMeasures {
     return lines.map { $0?.fields["voters"].texts.contains(stand.node ?? "") } == [true, false]
   }
 
-  /// Whether a candidate reaches a majority as it stands, without those of whom a loss keeps it from hearing.
+  /// Whether a candidate reaches a majority as it stands, without those of whom a loss keeps it from hearing, or who refuse it and vote for nobody.
   private static func hasHope(_ stand: NaiveRun.Event, in run: NaiveRun) -> Bool {
     let node = stand.node ?? ""
     let own = run.messages.values.filter { $0.term == stand.number("term") && !$0.type.hasPrefix("PreVote") }
@@ -167,6 +167,12 @@ enum NaiveMeasures {
         $0.source == voter && $0.target == node && ["yes", "no"].contains($0.kind)
           && term(of: $0) == stand.number("term") && !$0.type.hasPrefix("PreVote")
       }
+      let hasVoted =
+        own.contains { $0.source == voter && $0.kind == "yes" }
+        || run.events("state", on: voter).contains {
+          $0.text("role") == "candidate" && $0.number("term") == stand.number("term")
+        }
+      if !hasVoted, answers.contains(where: { !$0.received.isEmpty }) { return false }
       return answers.contains { !$0.received.isEmpty }
         || !(asks + answers).flatMap(\.dropped).contains { $0.cause == "loss" }
     }

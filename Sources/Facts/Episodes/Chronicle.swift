@@ -81,7 +81,7 @@ package struct Chronicle: Hashable, Sendable {
 
 /// The times in which no leader can exchange messages with a quorum, or none leads.
 package struct Weakness: Hashable, Claimable {
-  /// In order.
+  /// In order; they know where a window cuts them off.
   package let stretches: [Stretch]
   /// Of all leaders and faults, from which those follow.
   package let claims: [Claim]
@@ -98,7 +98,12 @@ package struct Weakness: Hashable, Claimable {
         Stretch(from: max($0.from, lead.stretch.from), to: min($0.to, lead.stretch.to))
       }
     }
-    stretches = Stretch.gaps(between: able.sorted { $0.from < $1.from }, from: start, until: facts.end)
+    stretches = Stretch.gaps(between: able.sorted { $0.from < $1.from }, from: start, until: facts.end).map { gap in
+      var gap = gap
+      gap.isEarlier = facts.begin > .zero && gap.from == facts.begin
+      gap.isLater = gap.isOpen && facts.end < facts.header.end
+      return gap
+    }
     claims = facts.leaderships.claims + facts.outages.claims + facts.cuts.claims
     vacant = facts.leaderless.filter { $0.from >= start }.map(\.length).reduce(.zero, +)
   }
@@ -122,14 +127,7 @@ extension RunFacts {
     return weakness.inOffice > .zero ? weakness : nil
   }
 
-  /// Its stretches, which know where a window cuts them off.
-  var timesOfWeakLeaders: [Stretch]? {
-    anyWeakness?.stretches.map { gap in
-      var gap = gap
-      (gap.isEarlier, gap.isLater) = (begin > .zero && gap.from == begin, gap.isOpen && end < header.end)
-      return gap
-    }
-  }
+  var timesOfWeakLeaders: [Stretch]? { anyWeakness?.stretches }
 
   /// Where nobody votes, a leader stays in office without a quorum. Nil unless that takes a tenth of what is seen, and more than the
   /// time without any leader or with several; and where a window cuts it off.

@@ -167,17 +167,19 @@ extension Episodes {
     election.candidacies.allSatisfy { facts.isRemoved($0.node, at: $0.start) }
   }
 
-  /// Whether one of its candidates reaches a majority as it stands, without those whose answers a loss keeps from it: otherwise it would have
-  /// failed without a rival too. True of logs; faults do not count where they are too many to be looked at one by one.
+  /// Whether one of its candidates reaches a majority as it stands, without those whose answers a loss keeps from it, and those who refuse it
+  /// though their vote is free: otherwise it would have failed without a rival too. True of logs; faults do not count where they are too many to be looked at one by one.
   package func couldBeWon(_ election: Election) -> Bool {
     guard !isAmongRemoved(election) else { return false }
     let hasManyFaults = facts.outages.count + facts.cuts.count > Self.detailed
+    let spent = Set(election.candidacies.flatMap { [$0.node] + $0.votes.filter(\.isGrant).map(\.voter) })
     return facts.isImported
       || election.candidacies.contains { candidacy in
         let reached = hasManyFaults ? facts.nodeIDs : facts.reach(of: candidacy.node, at: candidacy.start)
         let unheard = Set(candidacy.lostAsks.map(\.voter) + candidacy.votes.filter { $0.lost == .loss }.map(\.voter))
           .subtracting(candidacy.granted + candidacy.refused)
-        return isMajority(reached.filter { !unheard.contains($0) }, for: candidacy.node, at: candidacy.start)
+        let hopeless = unheard.union(Set(candidacy.refused).subtracting(spent))
+        return isMajority(reached.filter { !hopeless.contains($0) }, for: candidacy.node, at: candidacy.start)
       }
   }
 }

@@ -35,3 +35,10 @@ extension Episodes {
       wasOutlived: successor.map { $0.node != outage.node && $0.term > term } ?? false)
   }
 }
+
+extension Leadership {
+  /// Whether a message has ended it that brought or named a newer term.
+  package var isDeposed: Bool {
+    if case .steppedDown(_, _?) = ending { true } else { false }
+  }
+}

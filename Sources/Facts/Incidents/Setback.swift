@@ -32,7 +32,9 @@ package struct Setback: Hashable, Claimable {
   package private(set) var unheard: [NodeID]
   /// Of the voters who are down or paused as it stands, each time, and do not answer; none in logs.
   package private(set) var absences: [Outage]
-  /// Answers that say yes and arrive when it stands no more; none where it goes down, and in logs.
+  /// Answers that say yes and die at a cut.
+  package private(set) var stopped: Int
+  /// Answers that say yes and arrive when it stands no more, but for those of the absent; none where it goes down, and in logs.
   package private(set) var late: Int
 
   package var claims: [Claim] { elections.claims + ignored.claims + obstacles.outage.claims + absences.claims }
@@ -56,7 +58,9 @@ package struct Setback: Hashable, Claimable {
     unheard = Set(votes.filter { $0.isGrant && $0.lost == .loss }.map(\.voter)).subtracting(granted).sorted()
     let silent = Set(facts.voters(at: own.start)).subtracting(votes.map(\.voter) + unasked + [own.node])
     absences = facts.outages.filter { !facts.isImported && silent.contains($0.node) && $0.stretch.holds(at: own.start) }
-    late = facts.isImported || obstacles.outage != nil ? 0 : granted.count - own.votesInTime
+    stopped = Set(votes.filter { $0.isGrant && $0.lost == .partition }.map(\.voter)).subtracting(granted).count
+    let present = granted.subtracting(absences.map(\.node))
+    late = facts.isImported || obstacles.outage != nil ? 0 : max(present.count - own.votesInTime, 0)
     refusers = obstacles.lacksMajority ? [] : Set(refusals.map(\.voter)).sorted()
     let unanswered =
       obstacles.lacksMajority ? [] : facts.rebuffs(of: own, in: election.term, until: end).filter(\.isIgnored)
@@ -73,6 +77,7 @@ package struct Setback: Hashable, Claimable {
     both.unasked += next.unasked
     both.unheard += next.unheard
     both.absences.removeAll { !next.absences.contains($0) }
+    both.stopped += next.stopped
     both.late += next.late
     return both
   }
