@@ -78,7 +78,7 @@ public struct Callout: Hashable, Sendable {
       switch draft.sentence {
       case is GoesDown, is GoesAndComesBack: [.crash, .stop, .pause]
       case is NetworkCut, is LeaderCut: [.partition]
-      case is Healed: [.heal]
+      case is Healed, is HealTogether: [.heal]
       case is WakesOutlived, is ComesBack: [.resume, .restart]
       case is IsElected, is Stands: [.state]
       default: []

@@ -22,7 +22,7 @@ public struct Saying: Hashable, Sendable {
       words.isOfLogs && [" may ", "perhaps ", "\(words.leader.one) between "].contains { text.contains($0) }
     instants = [at].compactMap(\.self) + claims.flatMap { $0.instants(withLatest: !isHedged) }
     // What goes on is so until the end of what is seen, whenever it began.
-    if claims.contains(where: \.goesOn), let end = words.seenUntil { instants.append(end) }
+    if claims.contains(where: \.goesOn), let end = words.seenUntil ?? words.endOfPart { instants.append(end) }
     isForGood = words.isFinal && words.seenUntil == nil || claims.contains(where: \.isForGood)
   }
 }

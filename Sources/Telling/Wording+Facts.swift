@@ -162,14 +162,15 @@ extension Wording {
   }
 
   /// "is down", of one that is dated before what is told; "may be paused" where logs leave that open.
-  func state(in outage: Outage) -> String {
-    "\(outage.stretch.begins == nil ? "is" : "may be") \(outage.kind == .pause ? "paused" : "down")"
+  func state(in outage: Outage, count: Int = 1) -> String {
+    "\(outage.stretch.begins != nil ? "may be" : count == 1 ? "is" : "are") \(outage.kind == .pause ? "paused" : "down")"
   }
 
-  /// "12 s to 12.3 s of 20 s": which part of a run is told.
+  /// "12 s to 12.3 s of 20 s", "12 s to the end at 20 s": which part of a run is told.
   func part(_ run: Span) -> String {
     if clock != nil { return "\(instant(run.begin)) to \(instant(run.end))" }
-    return "\(run.begin == .zero ? "0" : "\(run.begin)") to \(run.end) of \(run.runEnd)"
+    let end = run.end == run.runEnd ? "the end at \(run.end)" : "\(run.end) of \(run.runEnd)"
+    return "\(run.begin == .zero ? "0" : "\(run.begin)") to \(end)"
   }
 
   /// "the start", "400 ms"; "before 12 s" of what began before what is told.

@@ -22,6 +22,8 @@ package struct Wording {
   let seenUntil: Instant?
   /// Whether nothing was left to happen at the end of the run.
   let isFinal: Bool
+  /// The last instant of a part that begins later than its run.
+  private(set) var endOfPart: Instant?
 
   /// Whether somebody may have led of whom nothing tells it.
   private(set) var isLeaderUntold = false
@@ -70,6 +72,7 @@ package struct Wording {
       facts.nodes, facts.dialect, texts: facts.texts, system: facts.dialect.title(of: facts.header),
       partLength: facts.begin > .zero ? facts.end - facts.begin : nil,
       seenUntil: facts.end < facts.header.end ? facts.end : nil, isFinal: facts.header.isQuiet)
+    endOfPart = facts.begin > .zero ? facts.end : nil
     isLeaderUntold = !facts.leaderUnknown.isEmpty
     if facts.maySplitBrain || facts.supermajority != nil { majority = "quorum" }
     isOfLogs = facts.isImported

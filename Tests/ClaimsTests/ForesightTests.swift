@@ -45,8 +45,9 @@ struct ForesightTests {
           GoesDown(outage: $0, hasLeft: false, fullDisk: then.facts.fullDisk(behind: $0))
         }
         let forks: [any Remark] = (then.facts.blockTree?.forks ?? []).map { FindsRivalBlock(fork: $0) }
+        let joined = then.withWakingToldOnce(then.withLikesToldOnce(then.allRemarks()))
         // Who does the same is told only while all steps of a kind have the same words.
-        let sayable = ((then.allRemarks() + then.lossRemarks()).map(\.sentence) + outages + forks).flatMap {
+        let sayable = ((then.allRemarks() + joined + then.lossRemarks()).map(\.sentence) + outages + forks).flatMap {
           sentence -> [any Remark] in
           guard let step = sentence as? TakesStep else { return [sentence] }
           return [step] + ([step.milestone] + step.alike).map { TakesStep(milestone: $0) }

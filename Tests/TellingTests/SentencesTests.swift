@@ -191,7 +191,7 @@ import Timelines
     teller.end = 600
     let found = Told(teller.timeline())
     #expect(found.headline == "A pauses; 220 ms later B leads")
-    #expect(found.subtitle == "Raft, three nodes; A is paused 100 ms in for 400 ms.")
+    #expect(found.subtitle == "Raft, three nodes; A is paused 100 ms in, for 400 ms.")
     #expect(found.story.contains("100 ms: **A pauses** as leader of t1."))
     #expect(found.story.contains("500 ms: **A wakes** as leader of t1, but B leads t2 by now."))
     #expect(found.story.contains("510 ms: **A steps down**: B’s heartbeat of t2 reaches it."))

@@ -133,7 +133,7 @@ import Timelines
     let whole = RunFacts(of: Stories.leaderCrash(), in: library)
     let middle = Instant(microseconds: whole.end.microseconds / 2)
     let caption = Caption(of: whole.seen(from: middle, to: whole.end))
-    #expect(caption.subtitle.contains("\(middle) to \(whole.end) of \(whole.end)"))
+    #expect(caption.subtitle.contains("\(middle) to the end at \(whole.end)"))
     #expect(caption.callouts.allSatisfy { $0.at >= middle })
   }
 }

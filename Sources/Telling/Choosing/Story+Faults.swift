@@ -9,7 +9,7 @@ extension Story {
     var drafts: [Draft] = []
     for (index, division) in episodes.divisions.prefix(3).enumerated() {
       let place = facts.cuts.count > 1 ? Count("cuts until this one", index + 1) : nil
-      if !division.cut.stretch.isEarlier { drafts.append(remark(on: division, place, Weight.cut(index))) }
+      if !division.cut.stretch.isEarlier { drafts.append(withLapse(remark(on: division, place, Weight.cut(index)))) }
       drafts += remarks(onHealOf: division, place, Weight.heal(index))
     }
     if facts.cuts.count > 3 {
@@ -17,6 +17,15 @@ extension Story {
       drafts.append(Draft(more, at: facts.cuts[3].stretch.from, Weight.moreFaults))
     }
     return drafts
+  }
+
+  /// The same remark on a cut, which says so where that leaves no node a majority. One that counts whom a leader reaches stays as it is.
+  private func withLapse(_ draft: Draft) -> Draft {
+    guard facts.hasOneLog, !facts.isImported, facts.faults.count <= Episodes.detailed, facts.supermajority == nil,
+      facts.shown == nil, var cut = draft.sentence as? NetworkCut
+    else { return draft }
+    cut.lapse = facts.lapsesOfMajority.first { $0.stretch.from == draft.at }
+    return Draft(cut, at: draft.at, draft.weight)
   }
 
   func remark(on division: Division, _ place: Count?, _ weight: Int) -> Draft {
@@ -68,10 +77,8 @@ extension Story {
       told = (leader, facts.message(message))
     }
     if let (leader, message) = told {
-      let pause = facts.outages.first {
-        $0.kind == .pause && $0.node == leader.node && $0.stretch.to == leader.stretch.to
-      }
-      let news = HealedWithNews(cut: cut, leader: leader, message: message, isReplaced: isReplaced, pause: pause)
+      let news = HealedWithNews(
+        cut: cut, leader: leader, message: message, isReplaced: isReplaced, pause: pause(ending: leader))
       return [Draft(news, at: leader.stretch.to, node: leader.node, weight)]
     }
     if facts.cuts.count == 1, !facts.isImported, let lesson = preVote() as? DeposesNobody, let leader = division.leader,
@@ -98,6 +105,7 @@ extension Story {
       let hasLeft = facts.membershipChanges.last { ($0.left + $0.joined).contains(outage.node) }?.left.contains(
         outage.node)
       var falls = GoesDown(outage: outage, hasLeft: hasLeft ?? false, fullDisk: facts.fullDisk(behind: outage))
+      falls.lead = lead(pausedThroughout: outage)
       // The subtitle says it, and room beside many lanes is better spent on a principle.
       falls.tellsFate = outage.kind != .crash || !needsExplaining || facts.isImported || facts.faults.count > 1
       let isLesson = index == 0 && isBorneAlone(outage)
@@ -123,10 +131,24 @@ extension Story {
     return drafts
   }
 
-  /// The one time without a majority, where a follower that falls is one too many. Several such times have a remark of their own.
+  /// What a node holds itself to lead that is paused since before what is told.
+  private func lead(pausedThroughout pause: Outage) -> Leadership? {
+    guard pause.kind == .pause, pause.stretch.isEarlier, !facts.isImported else { return nil }
+    return facts.leaderships.first { $0.node == pause.node && $0.stretch.isEarlier }
+  }
+
+  /// The time without a majority that can be the lesson, or the only one, where the node that falls is one too many. Several such times have a
+  /// remark of their own.
   private func onlyLapse(begunBy outage: Outage) -> Standstill? {
-    guard outage.ledTerm == nil, !outage.stretch.isFromStart, !facts.isImported, facts.shown == nil,
-      facts.faults.count(where: { $0.from == outage.stretch.from }) == 1,
+    guard !outage.stretch.isFromStart, !facts.isImported, facts.shown == nil,
+      facts.faults.count(where: { $0.from == outage.stretch.from }) == 1
+    else { return nil }
+    if hasFewIncidents, let lapse = (lostMajority() as? MajorityLost)?.standstill,
+      lapse.stretch.from == outage.stretch.from
+    {
+      return lapse
+    }
+    guard outage.ledTerm == nil,
       let lapse = facts.lapsesOfMajority.first(where: { $0.stretch.from == outage.stretch.from && !$0.stretch.isOpen })
     else { return nil }
     // Where nobody votes, no other remark tells of such times.
@@ -236,7 +258,8 @@ extension Story {
     switch outage.kind {
     case .crash, .stop: return ComesBack(outage: outage)
     case .pause:
-      guard let term = outage.ledTerm, let now = episodes.leader(at: outage.stretch.to), now.node != outage.node,
+      guard let term = outage.ledTerm ?? lead(pausedThroughout: outage)?.term,
+        let now = episodes.leader(at: outage.stretch.to), now.node != outage.node,
         facts.leaderships.contains(where: {
           $0.node == outage.node && $0.term == term && $0.stretch.to >= outage.stretch.to
         })

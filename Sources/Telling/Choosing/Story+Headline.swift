@@ -21,7 +21,7 @@ extension Story {
       if isOfDecree, !lesson.isOfDecrees { continue }
       // The gravest lessons may have been about nodes that are left out.
       if lesson == .spread, let own = outcomeOfShown(), let title = own.title(in: words) { return (own, title) }
-      if let sentence = sentence(of: lesson).map(orCostOfAll), isOfShown(sentence),
+      if let sentence = sentence(of: lesson).map(orCostOfAll).map(orTurningPoint), isOfShown(sentence),
         let title = sentence.title(in: words)
       {
         return (sentence, title)
@@ -35,6 +35,7 @@ extension Story {
     }
     if let empty = vacancyThroughout, let title = empty.title(in: words) { return (empty, title) }
     if let rest = restOfStandstill, let title = rest.title(in: words) { return (rest, title) }
+    if let remark = weightiestRemark(), let title = remark.title(in: words) { return (remark, title) }
     // Of a part, or of some of the nodes, a count would be one of something else than what is drawn.
     guard run.isWhole, facts.shown == nil else {
       let part = MessagesOfPart(run: run, messages: facts.shown == nil ? facts.messages : nil)
@@ -121,7 +122,7 @@ extension Story {
     case .noLeader: noLeader()
     case .suspicion: suspicion()
     case .spread: spread()
-    case .steadyLeader: steadyLeader() ?? passingLead()
+    case .steadyLeader: steadyLeader() ?? passingLead() ?? leadBesideOutlived()
     }
   }
 

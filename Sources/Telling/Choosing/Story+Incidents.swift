@@ -179,7 +179,7 @@ extension Story {
   /// The same remarks, with one for a leader that steps down as it wakes.
   func withWakingToldOnce(_ drafts: [Draft]) -> [Draft] {
     drafts.reduce(into: drafts) { drafts, waking in
-      guard hasFewIncidents, let pause = (waking.sentence as? WakesOutlived)?.outage,
+      guard hasFewIncidents, let pause = waking.waking,
         let place = drafts.firstIndex(where: {
           $0.sentence is StepsDownOnMessage && $0.at == waking.at && $0.node == pause.node
         }),
@@ -187,7 +187,7 @@ extension Story {
       else { return }
       end.pause = pause
       drafts[place] = Draft(end, at: waking.at, node: pause.node, max(waking.weight, drafts[place].weight))
-      drafts.removeAll { ($0.sentence as? WakesOutlived)?.outage == pause }
+      drafts.removeAll { $0.waking == pause }
     }
   }
 

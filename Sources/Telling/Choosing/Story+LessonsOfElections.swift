@@ -89,6 +89,8 @@ extension Story {
         failed: Count("failed elections", tries), election: first,
         hasSplits: facts.elections.prefix(tries).contains(where: episodes.isSplit))
     }
+    // The others have stood meanwhile, with numbers of their own.
+    if won.count == 1, !run.isWhole, facts.elections.allSatisfy({ $0.start < at }) { return NewLeader(election: first) }
     return ElectionsCounted(run: run, elections: Count("elections", facts.elections.count))
   }
 

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Timelines
 
@@ -73,7 +74,11 @@ extension Story {
     // Who has not managed to elect anybody with a majority does not fail for want of one.
     let inVain = facts.elections.count { $0.start < lost.longest.stretch.from }
     if facts.leaderships.isEmpty, inVain > 3 { return nil }
-    return MajorityLost(standstill: lost.longest, isLongest: lost.count > 1)
+    let lapse = lost.longest.stretch
+    let around = facts.unwritable.first { $0.from <= lapse.from && lapse.to <= $0.to && !$0.isStartUp && !$0.isOpen }
+    let isTold = facts.dialect.strip?.asks == .writer && !facts.isImported && lost.count == 1
+    let cost = around.flatMap { isTold && $0.length * 50 > lapse.length * 51 ? Vacancy($0, isOfWrites: true) : nil }
+    return MajorityLost(standstill: lost.longest, isLongest: lost.count > 1, cost: cost)
   }
 
   /// A run that ends with nobody at whom a write could commit.
@@ -87,7 +92,9 @@ extension Story {
     guard majority.isKnown, let standstill = facts.lastStandstill,
       standstill.stretch.length.microseconds * 10 > run.length.microseconds
     else { return leadWithoutService() }
-    return NothingCommits(standstill: standstill)
+    let fallen = facts.triggers(of: [standstill.stretch])[0].fallen
+    let deposed = fallen.flatMap { $0.isDeposed && standstill.cause == .leader($0.node) ? $0 : nil }
+    return NothingCommits(standstill: standstill, deposed: deposed)
   }
 
   /// That its leader could commit all the time is no good news where no client is served.
@@ -127,7 +134,7 @@ extension Story {
     if let earliest = division.cut.stretch.begins?.lowerBound, earliest < leader.stretch.from { return nil }
     return LeadsThroughCuts(
       division: division, leader: leader, majority: episodes.majority(of: leader.node, at: division.cut.stretch.from),
-      cuts: Count("cuts", facts.cuts.count))
+      cuts: Count("cuts", facts.cuts.count), nodes: Count("nodes", facts.nodes.count))
   }
 
   /// Leaders that change again and again without a crash or a cut.

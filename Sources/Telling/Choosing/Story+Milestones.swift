@@ -82,6 +82,11 @@ extension Story {
         let commits = drafts.contains { $0.sentence is CommandCommitted && $0.at == step.at && $0.node == step.node }
         return !offices.contains(step) && !(commits && facts.dialect.milestones[step.rank].establishes)
       }
+      if let longest = (draft.sentence as? LongestVacancy)?.longest.stretch {
+        return !drafts.contains {
+          ($0.sentence as? TakesMajority).map { $0.lapse.stretch.length == longest.length } == true && $0.at == draft.at
+        }
+      }
       if let back = draft.sentence as? ComesBack { return !resumed.contains(back.outage) }
       guard let first = draft.sentence as? DecidesValue, !first.isAll else { return true }
       let others = drafts.filter { $0.at == draft.at && $0.node == draft.node }.map(\.sentence)

@@ -17,13 +17,18 @@ extension Story {
     let gaps = facts.leaderless.filter { !$0.isStartUp || facts.leaderships.isEmpty }
     let gap = gaps.max { $0.length < $1.length }
     if let gap, gap.isOpen, gap.length.microseconds * 10 > run.length.microseconds {
+      if !run.isWhole, let fall = episodes.falls.first(where: { $0.outage.stretch.from == gap.from && $0.next == nil })
+      {
+        return LeaderFalls(fall: fall)
+      }
       return OfficeEmpty(vacancy: Vacancy(gap), messages: facts.shown == nil && gap.isStartUp ? facts.messages : nil)
     }
     let leads = episodes.sharedLeads
     let shared = leads.max { $0.stretch.length < $1.stretch.length }
     // However long the run is, a gap or an overlap of a moment is no lesson beside a long time without a majority.
-    if isAboutIncidents, let moment = [gap?.length, shared?.stretch.length].compactMap(\.self).max(),
-      let weakness = facts.anyWeakness, weakness.stretches.contains(where: { $0.length > moment * 10 })
+    if hasFewIncidents, let moment = [gap?.length, shared?.stretch.length].compactMap(\.self).max(),
+      let weakness = facts.anyWeakness,
+      weakness.stretches.contains(where: { $0.length > moment * (run.isWhole ? 10 : 5) })
     {
       return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
     }
@@ -46,6 +51,11 @@ extension Story {
         return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
       }
       if let awaited = officeAwaitsReturn(in: gap) { return awaited }
+      if gaps.count == 1, gap.isEarlier, !facts.isImported, !gap.isOpen,
+        let new = facts.leaderships.first(where: { $0.stretch.from == gap.to }), new.stretch.isOpen
+      {
+        return OfficeFilled(leadership: new, vacancy: Vacancy(gap))
+      }
       if gaps.count == 1, let deposed = deposedFromBehindCut() { return deposed }
       if gaps.count == 1, shared == nil, let passed = officePassed(in: gap, after: fall) { return passed }
       let isLongest = gaps.count > 1 && gaps.allSatisfy { $0 == gap || $0.lengths.upperBound <= gap.lengths.lowerBound }

@@ -13,8 +13,13 @@ extension Story {
   }
 
   private func place(of draft: Draft) -> Int {
-    draft.sentence is AllStart || draft.sentence is Gathers
-      ? -1 : Moment.place(of: Moment(of: draft.sentence), at: draft.at, node: draft.node, in: facts)
+    if draft.sentence is AllStart || draft.sentence is Gathers { return -1 }
+    // A node without a disk gives its log up as it crashes, and that is recorded first.
+    let isOfCrash =
+      draft.sentence is EntryOverwritten
+      && facts.outages.contains { $0.isDown && $0.node == draft.node && $0.stretch.from == draft.at }
+    let moment = isOfCrash ? Moment(.crash, isAfter: true) : Moment(of: draft.sentence)
+    return Moment.place(of: moment, at: draft.at, node: draft.node, in: facts)
   }
 }
 
@@ -24,7 +29,8 @@ extension Moment {
     switch remark {
     case let harmless as DoesNoHarm: self.init(of: harmless.fault)
     case let lapse as TakesMajority where lapse.fault is GoesDown: fallthrough
-    case is GoesDown, is IsSucceeded, is OutagePasses, is OutageStopsWrites, is GoDownTogether, is GoesAndComesBack:
+    case is GoesDown, is OutAlready, is IsSucceeded, is OutagePasses, is OutageStopsWrites, is GoDownTogether,
+      is GoesAndComesBack:
       self.init(.crash, .stop, .pause)
     case is LosesMajority: self.init(.crash, .stop, .pause, .partition, isAfter: true)
     // What a crash takes from a disk is recorded while the node is still there.
@@ -32,7 +38,7 @@ extension Moment {
     case is DiskChanges, is Complains: self.init(.note)
     case is ComesBack, is WakesOutlived, is ComeBackTogether: self.init(.restart, .resume)
     case is NetworkCut, is LeaderCut, is CutSparesLeader, is CutStopsWrites, is LeaderIsLeft: self.init(.partition)
-    case is Healed, is HealedQuietly: self.init(.heal)
+    case is Healed, is HealTogether, is HealedQuietly: self.init(.heal)
     case is ClockGoesWrong: self.init(.clock)
     case is HandsOver: self.init(.transfer)
     case let step as TakesStep: self.init(.note, text: step.milestone.text)

@@ -66,7 +66,8 @@ extension Remark {
     case is IsSucceeded: .succession
     case is DoesNoHarm: .tolerance
     case is OutageStopsWrites, is TakesMajority, is CutStopsWrites, is LeaderIsLeft: .standstill
-    case is StandInVain, is StandsCutOff: .futility
+    case let all as StandInVain where all.isolation.elections.count > 1: .futility
+    case is StandsCutOff: .futility
     case is DeafDepose: .disruption
     case is HandsOver: .handover
     case is MembersChange: .members

@@ -34,7 +34,7 @@ struct Story {
   /// their events.
   func remarks(under headline: any Sentence) -> [Draft] {
     if let chronicle = episodes.chronicle { return remarks(in: chronicle) }
-    let all = weighedByIncidents(withWakingToldOnce(withIsolationsToldOnce(allRemarks())))
+    let all = weighedByIncidents(withWakingToldOnce(withIsolationsToldOnce(withLikesToldOnce(allRemarks()))))
     // Where a headline picks one of several incidents, a picture has to know which, however few the remarks are.
     let picks =
       Self.deposed(in: headline) != nil || endOfLongestStandstill(of: headline) != nil
@@ -42,6 +42,8 @@ struct Story {
     // A picture of many nodes begins after the first election: a remark on that would take the place of one that is seen.
     func rank(_ draft: Draft) -> Int {
       if draft.backsHeadline { return 2 }
+      // Of two standstills, what they come of is worth more than which is the longer.
+      if draft.sentence is LongestVacancy, (headline as? TimeWithoutWrites)?.standstills.count == 2 { return 0 }
       return needsExplaining && draft.at > .zero && setsScene(draft, for: headline) ? 0 : 1
     }
     let ranked = (all.count > Self.remarkCount || picks ? backing(headline, among: all) : all).enumerated().sorted {
@@ -62,7 +64,8 @@ struct Story {
     let (fall, focus) = ((headline as? LeaderFalls)?.fall, Self.focus(of: headline, among: remarks))
     let victory = (successor(in: headline) ?? endOfLongestStandstill(of: headline)).flatMap(remark(onVictoryOf:))
     let outages = (isAboutIncidents ? headline as? LeadsOn : nil)?.outages ?? [fall?.outage].compactMap(\.self)
-    let deposed = Self.deposed(in: headline)
+    let triggers = (headline as? TimeWithoutWrites)?.triggers ?? []
+    let deposed = ([Self.deposed(in: headline)] + (triggers.count > 2 ? [] : triggers.map(\.fallen))).compactMap(\.self)
     let instants = fall == nil ? Set(headline.claims.flatMap(\.instants)) : []
     let cut = remarks.first { ($0.sentence is NetworkCut || $0.sentence is LeaderCut) && instants.contains($0.at) }
     func backs(_ draft: Draft) -> Bool {
@@ -71,7 +74,7 @@ struct Story {
       case is Wins where draft.at == victory?.at: true
       case is TakesOffice where draft.at == (headline as? OfficeShared)?.shared.stretch.from: true
       case is NetworkCut, is LeaderCut: draft.at == cut?.at
-      case _ where draft.at == deposed?.stretch.to && draft.node == deposed?.node: true
+      case _ where deposed.contains { $0.stretch.to == draft.at && $0.node == draft.node }: true
       default: draft.at == focus && Self.focus(of: headline, among: [draft]) == focus
       }
     }
@@ -85,6 +88,7 @@ struct Story {
 
   static func deposed(in headline: any Sentence) -> Leadership? {
     (headline as? LeaderDeposed)?.leadership ?? (headline as? NodeReturns)?.returning.deposed
+      ?? (headline as? NothingCommits)?.deposed ?? (headline as? OldLeaderYields)?.old
   }
 
   /// Of a headline that adds several standstills up: the lead that ends the longest, if one does.
@@ -105,8 +109,9 @@ struct Story {
   static func focus(of headline: any Sentence, among remarks: [Draft]) -> Instant? {
     let step = (headline as? TakesStep)?.milestone ?? (headline as? TakesStepCutOff)?.milestone
     let succession = (headline as? StallCosts)?.interruption.next?.stretch.from
+    let said: any Sentence = (headline as? RemarkHeads)?.remark ?? headline
     return remarks.first { remark in
-      type(of: remark.sentence) == type(of: headline) && remark.sentence.claims == headline.claims
+      type(of: remark.sentence) == type(of: said) && remark.sentence.claims == said.claims
         || step != nil && step == (remark.sentence as? TakesStep)?.milestone
         || headline is CommandsOverwritten && remark.sentence is EntryOverwritten
         || (remark.sentence as? TakesOffice)?.isSuccession(of: headline) == true
@@ -207,6 +212,11 @@ struct Draft {
   /// The outage whose beginning it tells, with or without what comes of that.
   var outage: Outage? {
     (((sentence as? TakesMajority)?.fault ?? (sentence as? DoesNoHarm)?.fault ?? sentence) as? GoesDown)?.outage
+  }
+
+  /// The pause whose end it tells.
+  var waking: Outage? {
+    ((sentence as? WakesOutlived)?.outage ?? (sentence as? ComesBack)?.outage).flatMap { $0.kind == .pause ? $0 : nil }
   }
 
   init(_ sentence: any Remark, at: Instant, node: NodeID? = nil, _ weight: Int) {

@@ -93,7 +93,8 @@ struct Inquiry {
   var answer: (any Breakdown)? {
     guard let longest, longest.stretch.length > facts.tolerance * 5 else { return nil }
     let own = lapses.filter { longest.stretch.covers($0.stretch.from) && longest.stretch.covers($0.stretch.to) }
-    if own.reduce(Elapsed.zero, { $0 + $1.stretch.length }) * 2 > longest.stretch.length {
+    // A third is enough where it is measured: the steps of a failover would pass over it.
+    if own.reduce(Elapsed.zero, { $0 + $1.stretch.length }) * (facts.isImported ? 2 : 3) > longest.stretch.length {
       return WaitsForMajority(interruption: longest, lapses: own)
     }
     return facts.failover(from: longest).flatMap {
@@ -127,10 +128,28 @@ struct Inquiry {
     return Onset(
       interruption: gap, outages: outages, cutOff: cutOff, returning: fallen.flatMap(returning(deposing:)),
       handover: fallen.flatMap(handover(ending:)), election: election,
-      laterOutages: facts.outages.filter { isLater($0.stretch) && !named.contains($0) },
-      laterCuts: facts.cuts.filter {
-        isLater($0.stretch) && (!outages.isEmpty || $0.stretch.from != gap.trigger.cuts.first?.stretch.from)
+      laterOutages: facts.outages.filter {
+        isLater($0.stretch) && !named.contains($0) && mayProlong(gap, from: $0.stretch.from, taking: [$0.node])
+      },
+      laterCuts: facts.cuts.filter { cut in
+        let parted = facts.nodeIDs.filter { node in
+          gap.next.map { cut.separates($0.node, from: node) || cut.separates(node, from: $0.node) } ?? true
+        }
+        return isLater(cut.stretch) && (!outages.isEmpty || cut.stretch.from != gap.trigger.cuts.first?.stretch.from)
+          && mayProlong(gap, from: cut.stretch.from, taking: parted)
       })
+  }
+
+  /// Whether a fault that takes some nodes from the next leader is named for the length of a simulated interruption. Not where it comes in the
+  /// last twentieth, or an earlier cut keeps these nodes from that leader to the end anyway.
+  private func mayProlong(_ gap: Interruption, from start: Instant, taking nodes: [NodeID]) -> Bool {
+    guard !facts.isImported, !gap.stretch.isOpen, let next = gap.next else { return true }
+    let lasting = facts.cuts.prefix(Episodes.detailed).filter {
+      $0.stretch.from < start && gap.stretch.to <= $0.stretch.to
+    }
+    let areGone =
+      !nodes.isEmpty && nodes.allSatisfy { node in lasting.contains { $0.separates(node, from: next.node) } }
+    return (gap.stretch.to - start) * 20 > gap.stretch.length && !areGone
   }
 
   /// Nil where it had a majority behind the cut: then it was the leader that was away.

@@ -138,7 +138,7 @@ extension RunFacts {
           ? KeyNumber("\(open)", "\(words.election.form(open)) still open")
           : KeyNumber(
             "\(lost) of \(all)",
-            "\(words.election.many) that nobody won\(elections == self.elections ? "" : " (start-up aside)")\(rest)",
+            "\(words.election.many) had no winner\(elections == self.elections ? "" : " (start-up aside)")\(rest)",
             isNone: lost + open == 0))
     }
     if !awaitedRequests.isEmpty { numbers.append(failedRequests) }
@@ -191,7 +191,8 @@ extension RunFacts {
       numbers.append(
         length(only.stretch, "\(words.name(only.node)) \(verb) \(only.kind == .pause ? "paused" : "down")"))
     } else if !outages.isEmpty {
-      let state = outages.contains { $0.kind == .pause } ? "down or paused" : "down"
+      let state =
+        outages.allSatisfy(\.isDown) ? "down" : outages.contains(where: \.isDown) ? "down or paused" : "paused"
       numbers.append(KeyNumber("\(outages.count)", "time\(outages.count == 1 ? "" : "s") that a node was \(state)"))
     }
     if cuts.count == 1, let only = cuts.first, isMeasured(only.stretch) {

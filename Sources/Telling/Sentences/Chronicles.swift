@@ -45,8 +45,10 @@ struct FaultsWeakenLeaders: CostHeadline {
   func wordings(in words: Wording) -> [String] {
     let faults = Wording.opening(counting: outages, cuts)
     let cost = "no \(words.leader.one) has a \(words.majority) \(Wording.duration(of: weakness.stretches))"
-    let whole = cost + (weakness.stretches.last?.isOpen == true ? ", and counting" : "")
-    return ["\(faults): \(whole)", Wording.capitalised(whole)]
+    let whole = cost + (weakness.stretches.last.map { $0.isOpen && !$0.isLater } == true ? ", and counting" : "")
+    // A crash before a window is none that it shows.
+    let areSeen = !(outages.map(\.stretch) + cuts.map(\.stretch)).contains(where: \.isEarlier)
+    return (areSeen ? ["\(faults): \(whole)"] : []) + [Wording.capitalised(whole)]
   }
 }
 
@@ -146,7 +148,8 @@ struct TakesMajority: Remark {
   let lapse: Standstill
 
   func told(in words: Wording) -> Prose {
-    let length = " for \(Wording.length(of: lapse.stretch))"
+    let length =
+      lapse.stretch.isOpen && !lapse.stretch.isLater ? " from here on" : " for \(Wording.length(of: lapse.stretch))"
     // The successor comes after the lapse.
     guard let fall = (fault as? IsSucceeded)?.fall, let next = fall.next else {
       return fault.told(in: words) + say(" ", "No node reaches a \(words.majority)", length + ".")

@@ -11,6 +11,8 @@ struct NetworkCut: Remark {
   let isLeaderless: Bool
   /// Whether no node is left out of what is told, so that any may be spoken of.
   var isOfAll = true
+  /// The time without any majority that begins with it.
+  var lapse: Standstill?
 
   func told(in words: Wording) -> Prose {
     let targets = cut.sides.dropFirst().flatMap { $0 }
@@ -27,13 +29,14 @@ struct NetworkCut: Remark {
     let text =
       cut.oneWay
       ? " Nothing from \(who) reaches \(whom)."
-      : " \(parting(words))\(isLeaderless ? ", with no \(words.leader.one)" : "")."
-    return say("", words.opening(of: cut, place), text)
+      : " \(parting(words))\(isLeaderless && lapse == nil ? ", with no \(words.leader.one)" : "")."
+    let count = lapse == nil ? "" : " No node reaches a \(words.majority) now."
+    return say("", words.opening(of: cut, place), text + count)
   }
 
   /// "A and C are parted from four others"; three sides and more in braces.
   private func parting(_ words: Wording) -> String {
-    let sides = cut.sides.sorted { $0.count < $1.count }
+    let sides = cut.sides.map { $0.sorted() }.sorted { $0.count < $1.count }
     guard isOfAll, sides.count == 2, words.isNamed(sides[0]), words.isNamed(sides[1]) || !words.leavesOutNodes(sides)
     else {
       return Wording.capitalised(words.sides(cut.sides))
@@ -105,12 +108,29 @@ struct Healed: Remark {
   /// Whether another cut began as this one ended: then nothing was healed.
   var isReplaced = false
 
+  /// Whether the network is known to be whole after it.
+  func isComplete(in words: Wording) -> Bool {
+    !isReplaced && cut.provenance == .logged && words.cuts(outlasting: cut).isEmpty
+  }
+
   func told(in words: Wording) -> Prose {
     let end = isReplaced ? "One cut gives way to another." : words.healed(cut)
     let subject =
       isReplaced || words.cuts(outlasting: cut).isEmpty || cut.provenance != .logged
       ? "The \(words.ordinal(place))cut" : "It"
     return say("", end, " \(subject) lasted \(Wording.length(of: cut.stretch)).")
+  }
+}
+
+/// "Healed. The two cuts lasted 224 ms and 69 ms."
+struct HealTogether: Remark {
+  /// In the order of their beginnings.
+  let cuts: [Cut]
+
+  func told(in words: Wording) -> Prose {
+    let lengths = cuts.map { Wording.length(of: $0.stretch) }
+    let lasted = Set(lengths).count == 1 ? "each lasted \(lengths[0])" : "lasted \(Wording.join(lengths))"
+    return say("", words.healed(cuts[0]), " The \(Wording.count(cuts.count, "cut")) \(lasted).")
   }
 }
 
@@ -147,6 +167,8 @@ struct GoesDown: Remark {
   var fullDisk: DiskFault?
   /// Whether it says that the node stays down, where it does.
   var tellsFate = true
+  /// What it holds itself to lead, where it is paused since before what is told.
+  var lead: Leadership?
 
   func told(in words: Wording) -> Prose {
     let name = words.name(outage.node)
@@ -158,7 +180,8 @@ struct GoesDown: Remark {
     let fate = outage.stretch.isOpen && !outage.stretch.isLater && !hasLeft ? lasting : ""
     switch (outage.kind, outage.provenance) {
     case _ where outage.stretch.isEarlier:
-      return say("", "\(name) \(words.state(in: outage))", " already.")
+      let believes = lead.map { ",\(office)\(words.era("of", $0.term))" }
+      return say("", "\(name) \(words.state(in: outage))", " already\(office.isEmpty ? "" : believes ?? "").")
     case _ where outage.isFromStart:
       return say("", "\(name) is down", fate.isEmpty ? " from the start." : " throughout.")
     case (.crash, .logged), (.stop, _):
@@ -171,6 +194,18 @@ struct GoesDown: Remark {
       return say("", "\(name) falls silent", "\(led)\(after).")
     case (.pause, _): return say("", "\(name) \(words.falls(outage))", "\(led).")
     }
+  }
+}
+
+/// "C and D are down already."
+struct OutAlready: Remark {
+  /// Of one state, dated before what is told.
+  let outages: [Outage]
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "", "\(words.opening(outages.map(\.node).sorted())) \(words.state(in: outages[0], count: outages.count))",
+      " already.")
   }
 }
 
@@ -211,11 +246,16 @@ struct MoreOutages: Remark {
 struct MessageLost: Remark {
   let message: Message
   let loss: Loss
+  /// Later ones of the same sender and type that die at a cut as it does, each to another node.
+  var likes: [MessageLost] = []
 
   func told(in words: Wording) -> Prose {
     let type = words.type(of: message, limit: 24)
     let what = "\(words.possessive(message.source)) \(type.isEmpty ? "message" : "“\(type)”")"
-    let target = words.name(message.target)
-    return say("\(what) to \(target) ", words.fate(loss.cause, of: 1), ".")
+    let others =
+      likes.isEmpty
+      ? ""
+      : ", as \(likes.count == 1 ? "does that" : "do those") to \(words.names(likes.map(\.message.target).sorted()))"
+    return say("\(what) to \(words.name(message.target)) ", words.fate(loss.cause, of: 1), "\(others).")
   }
 }

@@ -75,11 +75,16 @@ struct TotalCost: CostHeadline {
     let sum = "for \(Wording.length(inAll: interruptions.map(\.stretch))) in all"
     let total = sum + (goesOn ? ", and counting" : "")
     let planned = restarts.map { ["\(Wording.count($0.outages.count, "restart")) in turn: \(lack) \(total)"] } ?? []
-    let plain = "\(lack) \(Wording.times(interruptions.count)), \(total)"
+    let often = Wording.times(interruptions.count)
+    // "No primary with a majority twice" would be read as one who has had it twice.
+    let plain = interruptions[0].lack == .ableLeader ? "\(often) \(lack), \(total)" : "\(lack) \(often), \(total)"
     let faults = Wording.counts(of: outages, cuts: cuts.count).joined(separator: ", ")
     let amid = faults.isEmpty ? [] : ["\(faults); \(plain)", "\(faults); \(lack) \(total)"]
     let falls = fallsOfLeaders(in: words).map { "\($0); \(lack) \(total)" }
-    return (planned + falls + amid + [plain]).map(Wording.capitalised)
+    // It may begin with a name.
+    let causes = words.causes(interruptions.map(\.trigger)).map { "\($0) \(lack) \(total)" }
+    return (planned + falls).map(Wording.capitalised) + [causes].compactMap(\.self)
+      + (amid + [plain]).map(Wording.capitalised)
   }
 
   /// "Leaders crash six times", where most of the time is lost to that and other faults are few or short; else nothing.
@@ -193,7 +198,8 @@ struct Onset: Sentence {
     }
     if let handover { return "\(name) hands over to \(words.name(handover.successor))" }
     if let returning { return "\(words.name(returning.node)) comes back and deposes \(name)" }
-    return higher.map { "\($0) deposes \(name)" } ?? "\(name) steps down"
+    let isDeposed = !words.isOfLogs && interruption.trigger.fallen?.isDeposed == true
+    return higher.map { "\($0) deposes \(name)" } ?? "\(name) \(isDeposed ? "is deposed" : "steps down")"
   }
 }
 
@@ -316,10 +322,9 @@ struct LosesMajority: Remark {
   let lapse: Standstill
 
   func told(in words: Wording) -> Prose {
-    let nodes = Set(lapse.outages.map(\.node)).sorted()
-    let state = words.isOfLogs ? "silent" : lapse.outages.contains { $0.kind == .pause } ? "down or paused" : "down"
-    let faults =
-      (nodes.isEmpty ? [] : ["\(words.list(nodes)) \(state)"]) + (lapse.cuts.isEmpty ? [] : ["the network cut"])
+    let byState = Dictionary(grouping: lapse.outages) { words.isOfLogs ? "silent" : $0.isDown ? "down" : "paused" }
+    let absent = byState.sorted { $0.key < $1.key }.map { "\(words.list(Set($1.map(\.node)).sorted())) \($0)" }
+    let faults = absent + (lapse.cuts.isEmpty ? [] : ["the network cut"])
     let opening = faults.isEmpty ? "Now " : "With \(faults.joined(separator: ", and ")), "
     return say(opening, "no node reaches a \(words.majority)", ".")
   }

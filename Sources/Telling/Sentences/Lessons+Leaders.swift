@@ -158,18 +158,23 @@ struct DeposesNobody: Headline {
   }
 }
 
-/// "A keeps its majority and leads through the cut", "A leads on without a majority."
+/// "A keeps its majority and leads through the cut", "A leads on without a majority"; of a part "C is cut off; A keeps its majority and leads on."
 struct LeadsThroughCuts: Headline {
   let division: Division
   let leader: Leadership
   let majority: Majority
   let cuts: Count
+  let nodes: Count
 
   func wordings(in words: Wording) -> [String] {
     let name = words.name(leader.node)
     if division.reachesMajority {
       // Of a part it is not known what the cut began or ended with.
-      if words.isOfPart { return ["\(name) keeps its \(words.majority) and \(words.lead.one) on"] }
+      if words.isOfPart {
+        let keeps = "\(name) keeps its \(words.majority) and \(words.lead.one) on"
+        let whom = cuts.number == 1 ? words.partedOff(by: division.cut, from: leader.node, among: nodes.number) : nil
+        return [whom.map { "\($0); \(keeps)" }, keeps].compactMap(\.self)
+      }
       let through = cuts.number == 1 ? "the cut" : Wording.count(cuts.number, "cut")
       return [
         "\(name) keeps its \(words.majority) and \(words.lead.one) through \(through)",
@@ -270,7 +275,7 @@ struct LeadsThroughout: Headline {
   }
 }
 
-/// "B crashes; A goes on leading", "Two nodes crash or pause; A goes on leading."
+/// "B crashes; A goes on leading", "B pauses and C crashes; A goes on leading", "Three nodes crash or pause; A goes on leading."
 struct LeadsOn: Headline {
   let leadership: Leadership
   /// Of other nodes.
@@ -279,17 +284,16 @@ struct LeadsOn: Headline {
   let disks: [DiskFault]
 
   func wordings(in words: Wording) -> [String] {
-    let name = words.name(leadership.node)
-    let nodes = Set(outages.map(\.node))
+    let (leadsOn, nodes) = (words.leadsOn(leadership), Set(outages.map(\.node)))
     let isInTurn = zip(outages, outages.dropFirst()).allSatisfy { $0.stretch.to <= $1.stretch.from }
     let order = isInTurn && nodes.count > 1 ? " in turn" : ""
     if disks.count == outages.count {
       let who = "\(words.opening(nodes.sorted())) \(nodes.count == 1 ? "crashes" : "crash")\(order)"
-      return ["\(who), with disk faults; \(name) goes on leading", "Disks fail; the \(words.leader.one) goes on"]
+      return ["\(who), with disk faults; \(leadsOn)", "Disks fail; the \(words.leader.one) goes on"]
     }
     if nodes.count == 1 {
       return [
-        "\(words.name(outages[0].node)) \(words.falls(outages[0])); \(name) goes on leading",
+        "\(words.name(outages[0].node)) \(words.falls(outages[0])); \(leadsOn)",
         "A node fails; the \(words.leader.one) goes on",
       ]
     }
@@ -298,10 +302,12 @@ struct LeadsOn: Headline {
     let failing = Wording.capitalised(Wording.count(nodes.count, "node"))
     if outages.contains(where: { $0.provenance != .logged }) {
       let doubt = outages.contains(where: \.stretch.mayBeginLater) ? " may" : ""
-      return ["\(failing)\(doubt) fall silent; \(name) goes on leading"]
+      return ["\(failing)\(doubt) fall silent; \(leadsOn)"]
     }
-    return [
-      "\(failing) \(verb)\(order); \(name) goes on leading", "\(failing) \(verb); the \(words.leader.one) goes on",
+    let each = outages.map { "\(words.name($0.node)) \(words.falls($0))" }.joined(
+      separator: isInTurn ? ", then " : " and ")
+    return (outages.count == 2 && kinds.count == 2 ? ["\(each); \(leadsOn)"] : []) + [
+      "\(failing) \(verb)\(order); \(leadsOn)", "\(failing) \(verb); the \(words.leader.one) goes on",
     ]
   }
 }

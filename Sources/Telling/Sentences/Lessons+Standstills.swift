@@ -2,13 +2,24 @@ import Dialects
 import Facts
 import Timelines
 
-/// "No side has a majority for 800 ms", "With A and B down, no majority for 2 s."
+/// "No side has a majority for 201 ms; writes stop for 374 ms", "With A and B down, no majority for 2 s."
 struct MajorityLost: Headline {
   let standstill: Standstill
   /// Whether there were shorter ones.
   let isLongest: Bool
+  /// The time without writes that it lies in, where that is longer: it is the one that a picture measures.
+  var cost: Vacancy?
 
   func wordings(in words: Wording) -> [String] {
+    let usual = lapses(in: words, cut: "the network cut")
+    guard let length = cost.map({ Wording.length(of: $0.stretch) }) else { return usual }
+    return ["\(usual[0]); writes stop for \(length)", "\(lapses(in: words, cut: "a cut")[0]), no writes for \(length)"]
+      + usual
+  }
+
+  func title(in words: Wording) -> String? { longTitle(in: words) }
+
+  private func lapses(in words: Wording, cut noun: String) -> [String] {
     let stretch = standstill.stretch
     let length =
       stretch.isOpen
@@ -24,7 +35,7 @@ struct MajorityLost: Headline {
     }
     let nodes = Array(Set(standstill.outages.map(\.node))).sorted()
     let state = standstill.outages.contains { $0.kind == .pause } ? "out" : "down"
-    let cut = standstill.cuts.isEmpty ? "" : " and the network cut"
+    let cut = standstill.cuts.isEmpty ? "" : " and \(noun)"
     return [
       "With \(words.list(nodes)) \(state)\(cut), no \(words.majority) \(length)", "No \(words.majority) \(length)",
     ]
@@ -66,9 +77,11 @@ struct NoWrites: Headline {
   }
 }
 
-/// "C pauses, and no write can commit from 1.55 s to the end."
+/// "C pauses, and no write can commit from 1.55 s to the end", "E is deposed, and no write can commit for at least 33 ms."
 struct NothingCommits: Headline {
   let standstill: Standstill
+  /// The lead with whose end it begins, where a message of a newer term is why.
+  let deposed: Leadership?
 
   func wordings(in words: Wording) -> [String] {
     let stretch = standstill.stretch
@@ -84,12 +97,13 @@ struct NothingCommits: Headline {
     let cut = standstill.cuts.first { $0.stretch.from == stretch.from }.map {
       "\(name) \($0.provenance == .logged ? "is" : "appears") cut off"
     }
-    return [(why ?? cut).map { "\($0), and \(open)" } ?? Wording.capitalised(open), Wording.capitalised(open)]
+    let cause = why ?? cut ?? deposed.map { _ in "\(name) is deposed" }
+    return [cause.map { "\($0), and \(open)" }, Wording.capitalised(open)].compactMap(\.self)
   }
 }
 
 /// "One crash, one cut: writes stop for 320 ms in all." Where other things stopped them, or other faults stopped none, "Writes stop
-/// three times, for 320 ms in all": a count would be taken for that of all faults.
+/// three times, for 320 ms in all" or "B is deposed, then A crashes; writes stop for 353 ms in all": a count would be taken for that of all faults.
 struct TimeWithoutWrites: Headline {
   /// Without that before the first leader, which no fault explains; where it counts the faults, without those between two first leaders.
   let standstills: [Vacancy]
@@ -105,10 +119,30 @@ struct TimeWithoutWrites: Headline {
     let times = standstills.count > 1 ? " in all" : ""
     guard countsFaults else {
       let often = standstills.count == 1 ? "" : " \(Wording.times(standstills.count)),"
-      return ["Writes stop\(often) for \(total)\(times)"]
+      let told = words.causes(triggers).map { "\($0) writes stop for \(total)\(times)" }
+      return [told, "Writes stop\(often) for \(total)\(times)"].compactMap(\.self)
     }
     let parts = Wording.counts(of: triggers.flatMap(\.outages), cuts: triggers.reduce(0) { $0 + $1.cuts.count })
     return ["\(Wording.capitalised(parts.joined(separator: ", "))): writes stop for \(total)\(times)"]
+  }
+
+  func title(in words: Wording) -> String? { longTitle(in: words) }
+}
+
+extension Wording {
+  /// "B crashes, and", "The network is cut, then A is deposed;": of one or two simulated standstills that begin with one thing each, and
+  /// are not told alike.
+  func causes(_ triggers: [Trigger]) -> String? {
+    guard !isOfLogs, triggers.count <= 2, triggers.allSatisfy({ $0.outages.count + $0.cuts.count <= 1 }) else {
+      return nil
+    }
+    let causes = triggers.enumerated().compactMap { index, trigger -> String? in
+      if let outage = trigger.outages.first { return "\(name(outage.node)) \(falls(outage))" }
+      if !trigger.cuts.isEmpty { return "\(index == 0 ? "The" : "the") network is cut" }
+      return trigger.fallen.map { "\(name($0.node)) \($0.isDeposed ? "is deposed" : "steps down")" }
+    }
+    guard Set(causes.map { $0.lowercased() }).count == triggers.count else { return nil }
+    return causes.joined(separator: ", then ") + (causes.count > 1 ? ";" : ", and")
   }
 }
 

@@ -23,7 +23,7 @@ struct TakesStep: Headline, Remark {
   func title(in words: Wording) -> String? { Self.longest(of: wordings(in: words)) }
 
   /// What stands behind the colon is the lesson, and worth a longer line.
-  static func longest(of wordings: [String]) -> String? { wordings.first { $0.count <= TitleLength.limit - 6 } }
+  static func longest(of wordings: [String]) -> String? { wordings.first { $0.count <= TitleLength.stretched } }
 
   func told(in words: Wording) -> Prose {
     let (deed, rest) = parts(words)

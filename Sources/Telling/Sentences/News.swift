@@ -115,6 +115,7 @@ struct ItemsReach: Headline {
 
   func wordings(in words: Wording) -> [String] {
     let (reached, all) = (everywhere.number, everywhere.whole ?? 0)
+    if reached == 0, all > 1 { return [Wording.capitalised("\(Wording.none(of: all, "item")) reaches every node")] }
     let items =
       reached < all
       ? "\(Wording.share(reached, of: all)) items" : all == 2 ? "both items" : "all \(Wording.word(all)) items"

@@ -21,12 +21,29 @@ struct OfficeEmpty: Headline {
           plain,
         ]
     }
+    if stretch.isOpen, stretch.isEarlier { return ["No \(words.leader.one) in all that is shown"] }
     let when =
       stretch.isOpen
       ? "from \(words.start(of: stretch)) \(words.end(of: stretch))" : "for \(Wording.length(of: stretch))"
     return [
       "No \(words.leader.one) \(when)\(isLongest && !stretch.isOpen ? ", the longest of several gaps" : "")",
       "No \(words.leader.one) \(when)",
+    ]
+  }
+}
+
+/// "B is primary of view 2, after at least 92 ms without one."
+struct OfficeFilled: Headline {
+  let leadership: Leadership
+  /// Which has begun before what is told.
+  let vacancy: Vacancy
+
+  func wordings(in words: Wording) -> [String] {
+    let length = Wording.length(of: vacancy.stretch)
+    let any = words.lead.one.hasPrefix("is ") ? "one" : words.leader.withArticle
+    return [
+      "\(words.leads(leadership)), after \(length) without \(any)",
+      "No \(words.leader.one) for \(length)",
     ]
   }
 }

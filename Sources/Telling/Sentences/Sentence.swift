@@ -36,6 +36,8 @@ protocol Headline: Sentence {
 enum TitleLength {
   /// Up to this many fit beside anything.
   static let comfort = 60
+  /// Up to this many are one line as a rule.
+  static let stretched = 69
   /// More do not fit a picture at all.
   static let limit = 75
 }
@@ -44,5 +46,11 @@ extension Headline {
   func title(in words: Wording) -> String? {
     let wordings = wordings(in: words)
     return wordings.first { $0.count <= TitleLength.comfort } ?? wordings.first { $0.count <= TitleLength.limit }
+  }
+
+  /// The title of a headline whose last words are worth a long line.
+  func longTitle(in words: Wording) -> String? {
+    let wordings = wordings(in: words)
+    return wordings.first { $0.count <= TitleLength.stretched } ?? wordings.first { $0.count <= TitleLength.limit }
   }
 }

@@ -14,6 +14,7 @@ struct IsSetBack: Remark {
     let losses = [
       obstacles.isStopped ? "too many requests die at a cut" : nil,
       words.losses(in: [setback]),
+      setback.stopped == 0 ? nil : "\(words.votes(setback.stopped)) \(words.fate(.partition, of: setback.stopped))",
       setback.late == 0
         ? nil : "\(Wording.count(setback.late, words.vote)) \(setback.late == 1 ? "comes" : "come") too late",
     ]
@@ -124,8 +125,11 @@ struct RivalsFail: Remark {
     let sequel = "stands itself \(later) after \(words.name(rivals[0].node))"
     let second = words.name(rivals[1].node)
     if isUnaware { return "\(request) to \(second) is lost, and \(second) stands too" }
+    // Who stands behind a cut takes no vote from the others.
+    let hopeful = zip(rivals, setbacks).filter { !$1.obstacles.lacksMajority }.map(\.0)
+    let named = isTie && hopeful.count > 1 ? hopeful : rivals
     return rebuff.flatMap { words.disregard([$0], of: request) }.map { "\($0), and \(sequel)" }
-      ?? "\(words.list(rivals.map(\.node))) \(words.standTogether(rivals))"
+      ?? "\(words.list(named.map(\.node))) \(words.standTogether(named))"
   }
 }
 

@@ -198,7 +198,7 @@ struct Troubles: Sentence {
         return "\(name) \(verb) \(bound), for \(length)"
       }
       let opening = "\(name) \(verb) \(words.into(outage.stretch.from))"
-      return opening + (outage.stretch.isOpen ? ", to the end" : " for \(length)")
+      return opening + (outage.stretch.isOpen ? ", to the end" : ", for \(length)")
     }
   }
 
