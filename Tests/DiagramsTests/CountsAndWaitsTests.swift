@@ -82,7 +82,7 @@ struct CountsAndWaitsTests: SpaceTimeCases {
 
   @Test func `a window tells of the messages that have come before it and wait in it`() throws {
     for (run, _, call) in try pausedLeaders() {
-      let scene = try scene(run) { ($0.from, $0.to) = (.milliseconds(795), .milliseconds(840)) }
+      let scene = try scene(run) { ($0.from, $0.to, $0.gist) = (.milliseconds(795), .milliseconds(840), false) }
       let early = run.events.enumerated().count { index, event in
         run.wait(ofEvent: index).map { event.time - $0 < .milliseconds(795) } ?? false
       }

@@ -51,6 +51,7 @@ struct Canvas {
   /// Tints the ground under what is drawn already, and with it the halos of the words that stand there.
   mutating func shade(_ rect: Rect, _ tag: Tag) {
     fill(.rect(rect), theme.panel, tag, in: .ground)
+    if let tint = layers[Layer.ground.rawValue].popLast() { layers[Layer.ground.rawValue].insert(tint, at: 0) }
     for (index, item) in layers[Layer.text.rawValue].enumerated() {
       guard case .text(var text) = item.shape, text.halo?.color == theme.paper,
         rect.contains(OrientedBox(text).bounds.center)

@@ -97,8 +97,10 @@ private struct PostMortemPage {
     let isPart =
       waterfall == nil && (whole.from > .zero || whole.to < whole.facts.end)
       && (run.to - run.from) * 10 < (whole.to - whole.from) * 9
+    let words = Wording(run.facts)
+    let drawn = "The axis runs from \(words.instant(run.from)) to \(words.instant(run.to))"
     let way =
-      "\(isPart ? "The axis has a part of that time" : "Time runs right")\(time.folds.isEmpty ? "" : ", and is torn \(run.seen.faults.count > 1 ? "between incidents" : "where nothing changes")")."
+      "\(isPart ? drawn : "Time runs right")\(time.folds.isEmpty ? "" : ", and is torn \(run.seen.faults.count > 1 ? "between incidents" : "where nothing changes")")."
     let subtitle = SpaceTimeFigure.subtitle(run, options, direction: way)
     // Above the strip there is room for the lengths of short standstills.
     var top = page.drawHeader(SpaceTimeFigure.headline(run, options), subtitle, on: &canvas) + 6

@@ -178,6 +178,12 @@ extension DrawnRun {
       && facts.leaderships.contains { $0.node == arrow.target && $0.stretch.holds(at: arrow.end) }
   }
 
+  /// Whether it is lost by chance, and would else have found its target down: such a loss changes nothing.
+  func isLostOnWayToFallen(_ arrow: Arrow) -> Bool {
+    arrow.isLostByChance && !facts.isImported
+      && facts.outages.contains { $0.isDown && $0.node == arrow.target && $0.stretch.holds(at: arrow.end) }
+  }
+
   /// Whether writes can commit at its sender as it leaves.
   func isOfLeaderInPower(_ arrow: Arrow) -> Bool {
     facts.writable.contains { $0.node == arrow.source && $0.stretch.holds(at: arrow.start) }

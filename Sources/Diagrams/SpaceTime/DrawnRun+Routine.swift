@@ -41,6 +41,23 @@ extension DrawnRun {
       && facts.outages.contains { $0.kind == .pause && $0.node == arrow.target && $0.stretch.to == arrow.end }
   }
 
+  /// Where a simulated node wakes and acknowledges three rounds or more of one leader at once: all those replies but the first to arrive, and any that
+  /// brings something about. They would be a broom.
+  var repliesToBacklog: Set<Arrow> {
+    let wakings = Set(facts.outages.filter { $0.kind == .pause }.map { NodeStep(node: $0.node, at: $0.stretch.to) })
+    guard !wakings.isEmpty, !facts.isImported, facts.hasRoles, facts.violations.isEmpty, stamps == nil else {
+      return []
+    }
+    let replies = arrows.filter {
+      $0.messageClass == .ok && $0.isRoutine && contains($0.start) && wakings.contains($0.departure)
+    }
+    let brooms = Dictionary(grouping: replies) { [$0.departure, NodeStep(node: $0.target, at: $0.start)] }.values
+    return Set(
+      brooms.filter { $0.count > 2 }.flatMap { $0.sorted { ($0.end, $0.message) < ($1.end, $1.message) }.dropFirst() }
+    )
+    .filter { !bringsAbout($0) }
+  }
+
   /// Whether its target is paused as it arrives.
   func findsPaused(_ arrow: Arrow) -> Bool {
     facts.outages.contains { $0.kind == .pause && $0.node == arrow.target && $0.stretch.holds(at: arrow.landing) }

@@ -39,8 +39,8 @@ extension DrawnRun {
     return told.contains { remark in
       guard remark.at > from else { return false }
       let near = part(from: remark.at - reach, to: remark.at + reach).arrows
-      // A fault alone leaves few key messages, which only a thicket makes the better picture.
-      if isFault(at: remark.at) {
+      // A fault alone leaves few key messages, which only a thicket makes the better picture. A leader that wakes and is deposed has some.
+      if isFault(at: remark.at), !facts.leaderships.contains(where: { $0.isDeposed && $0.stretch.to == remark.at }) {
         return near.count > SpaceTimeFigure.mostStoryArrows && knots.areMany(among: near, each: 2)
       }
       return arrows.count > SpaceTimeFigure.mostArrows || near.count > SpaceTimeFigure.mostStoryArrows

@@ -1,5 +1,6 @@
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 /// A cut that no wall can show, since messages pass it one way or its sides do not stand together: a box round the lanes of
@@ -36,6 +37,12 @@ struct Enclosure {
 
   func overlaps(_ other: Enclosure) -> Bool {
     cut != other.cut && cut.stretch.from < other.cut.stretch.to && other.cut.stretch.from < cut.stretch.to
+  }
+
+  /// Whether the wall of another cut would run through its box.
+  fileprivate func surrounds(_ wall: Cut) -> Bool {
+    wall.stretch.from < cut.stretch.to && cut.stretch.from < wall.stretch.to
+      && wall.sides.count { $0.contains(where: nodes.contains) } > 1
   }
 
   /// The places of its lanes that stand together, from the top.
@@ -76,7 +83,8 @@ struct Enclosure {
   fileprivate static func draw(
     _ boxes: [(area: Rect, outline: Path)], on paper: Color, _ tag: Tag, _ canvas: inout Canvas
   ) {
-    let tint = canvas.theme.failFill.opacity(0.55).over(paper)
+    // The words of requests are still legible on it.
+    let tint = canvas.theme.failFill.opacity(0.42).over(paper)
     // Where two overlap, both outlines are seen.
     for box in boxes { canvas.fill(.roundedRect(box.area, radius: 3), tint, tag, in: .ground) }
     for box in boxes { canvas.stroke(box.outline, canvas.theme.fail, width: 1.2, dash: [4, 2.5], tag, in: .ground) }
@@ -105,16 +113,21 @@ extension LaneOrder {
 
 extension DrawnRun {
   /// Those of the cuts in its time that have no wall among lanes in this order; none unless it is a chronicle, or the gist of incidents
-  /// whose cuts part all nodes both ways. A panel whose time runs down has its own rule.
+  /// whose cuts part all nodes. Of incidents with all their messages, those that do so one way. A panel whose time runs down has its own rule.
   func enclosures(among lanes: [NodeID]) -> [Enclosure] {
-    guard isChronicle || showsGist && showsIncidents else { return [] }
+    let isGist = showsGist && showsIncidents
+    guard isChronicle || caption.isAboutIncidents else { return [] }
     let cuts = facts.cuts.filter { cut in
       cut.stretch.from < to && from < cut.stretch.to
         && (isChronicle
-          || !cut.oneWay && cut.isComplete(among: timeline.nodes.count)
+          || (isGist || cut.oneWay) && cut.isComplete(among: timeline.nodes.count)
             && Enclosure(cut)?.nodes.allSatisfy(lanes.contains) == true)
     }
-    return cuts.filter { !isWalled($0, among: lanes) }.compactMap(Enclosure.init)
+    if cuts.isEmpty { return [] }
+    let walls = facts.cuts.filter { isWalled($0, among: lanes) }
+    return cuts.filter { !walls.contains($0) }.compactMap(Enclosure.init).filter {
+      isChronicle || !$0.cut.oneWay || !walls.contains(where: $0.surrounds)
+    }
   }
 }
 
@@ -131,8 +144,8 @@ extension Panel {
 
   /// The upper corner of the first box of the cut that begins or ends at an instant.
   func cornerOfEnclosure(at instant: Instant) -> Point? {
-    let enclosure =
-      enclosures.first { $0.cut.stretch.from == instant } ?? enclosures.first { $0.cut.stretch.to == instant }
+    let edged = enclosures.filter { $0.cut.stretch.beginsOrEnds(at: instant) }
+    let enclosure = edged.first { $0.cut.stretch.from == instant } ?? edged.first
     return enclosure?.boxes(on: axes, in: story).first.map {
       axes.point(along: axes.time.position(instant), across: axes.across(Point($0.minX, $0.minY)))
     }
@@ -161,7 +174,7 @@ extension Panel {
     let enclosures = first.axes.orientation == .down ? panels.flatMap(\.enclosures) : first.enclosures
     let named = canvas.items.count { item in
       guard case .text(let text) = item.shape, item.tag.style == "happening" else { return false }
-      return text.string.contains("cut off")
+      return text.string.contains("cut off") || text.string.contains("nothing gets")
     }
     guard !first.story.isChronicle || first.axes.orientation == .down, named < enclosures.count else { return nil }
     let kinds = Set(enclosures.map { $0.words(naming: nil)[0] })

@@ -191,6 +191,9 @@ private struct Links {
     if story.showsIncidents, arrow.isLost, arrow.messageClass == .yes, story.findsElected(arrow) {
       return story.caption.callouts.contains { $0.tellsLoss && $0.at == arrow.end }
     }
+    if story.isLostOnWayToFallen(arrow) {
+      return story.caption.callouts.contains { $0.tellsLoss && $0.at == arrow.end }
+    }
     if arrow.isLost || causality.changesReceiver(arrow) { return true }
     // What leaves of its own accord and changes nothing is a sign of life.
     let isPrompted = causality.cause(of: arrow) != nil || causality.changes.contains(arrow.departure)

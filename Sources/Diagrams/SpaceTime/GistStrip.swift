@@ -37,7 +37,11 @@ struct GistStrip {
       $0.isLostByChance && story.contains($0.end) && enlargedArrows.contains($0) && !story.piercesWall($0, among: lanes)
     }
     let others = wanted.filter { !losses.contains($0) }
-    let key = zooms.isEmpty ? others.filter { isSteep || fewer.contains($0) } : Self.withoutBlots(others, in: overview)
+    let hidden = Set(others.filter(overview.isAmongFirstPills).map(\.departure))
+    let key =
+      zooms.isEmpty
+      ? others.filter { isSteep ? !($0.isRoutine && hidden.contains($0.departure)) : fewer.contains($0) }
+      : Self.withoutBlots(others, in: overview)
     // Where no wall stands, a node that misses its leader has crosses in place of its ticks.
     losses += (zooms.isEmpty ? [] : between).filter { [overview] in
       $0.messageClass == .append && plain.story.contains($0.end)
@@ -131,7 +135,8 @@ struct GistStrip {
         zooms.contains { $0.arrows.contains(arrow) }
         ? isEnlarged && deposes : !isEnlarged && told.contains(arrow.message) || overview.tellsDeposition(by: arrow)
       return isNeeded && !overview.story.hasFlappingLinks
-        || arrow.isLostByChance && !zooms.contains { $0.arrows.contains(arrow) }
+        || arrow.isLostByChance && !overview.story.isLostOnWayToFallen(arrow)
+          && !zooms.contains { $0.arrows.contains(arrow) }
     }
   }
 
@@ -198,10 +203,18 @@ struct GistStrip {
 extension Overview {
   /// How far the arrow of a client and its words reach along a lane, in pixels.
   private static let roomOfClient = 48.0
+  /// In pixels from the beginning of the plot.
+  private static let roomOfFirstPills = 20.0
 
   /// Of a message that a wall stops: whether its line would run among the arrows of clients, or its cross merge with the end of the wall.
   func isCrowdedOut(_ arrow: Arrow, on lanes: [NodeID]) -> Bool {
     runsAmongClients(arrow, on: lanes) || meetsEndOfWall(arrow)
+  }
+
+  /// Whether it is routine without contents, and ends so soon after the beginning of the plot that the pills there would hide it.
+  func isAmongFirstPills(_ arrow: Arrow) -> Bool {
+    arrow.isRoutine && arrow.detail.isEmpty && arrow.landing >= story.from
+      && time.position(arrow.landing) - time.start < Self.roomOfFirstPills
   }
 
   fileprivate func meetsEndOfWall(_ arrow: Arrow) -> Bool {

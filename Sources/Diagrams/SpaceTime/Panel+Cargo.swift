@@ -12,8 +12,10 @@ extension Panel {
       return ["\(arrow.type) of ", "\(arrow.short) ", "stale: "].map { $0 + story.dialect.short(arrow.term) }
     }
     // Without pills for them, nothing else on its line would say which of several ballots is the higher.
-    if story.showsChains || story.mayRearrange && !story.facts.hasRoles, pills.isEmpty || story.showsHoldings,
-      arrow.messageClass == .ask,
+    let hasBareVoters = axes.orientation == .down && style.terms == .ofCandidates && style.labelsWithTerm
+    let hasNoPills =
+      (story.showsChains || story.mayRearrange && !story.facts.hasRoles) && (pills.isEmpty || story.showsHoldings)
+    if hasNoPills || hasBareVoters, arrow.messageClass == .ask,
       arrow.term.isKnown, !arrow.isLost,
       arrow.detail.isEmpty,
       arrows.contains(where: { $0.arrow.messageClass == .ask && $0.arrow.term != arrow.term })
@@ -145,6 +147,8 @@ extension Panel {
     // "4 want it" does not say what a message is.
     if story.showsChains || arrow.detail.first?.isNumber == true, arrow.detail.contains(" ") { return "" }
     if !arrow.detail.isEmpty { return arrow.detail.count <= 16 ? arrow.detail : "" }
-    return story.commitment(broughtBy: arrow).map(words(ofCommit:)) ?? ""
+    // What begins a view is not named after the commit that comes with it.
+    let begins = story.facts.leaderships.contains { $0.node == arrow.source && $0.stretch.from == arrow.start }
+    return begins ? "" : story.commitment(broughtBy: arrow).map(words(ofCommit:)) ?? ""
   }
 }

@@ -85,6 +85,8 @@ extension Panel {
         story.commands(storedAt: step) == [first.text],
         !laden.contains(where: { $0.arrow.arrival == step })
       else { continue }
+      // Under the cross of a second try, it would seem to have come by that.
+      if arrows.contains(where: { $0.target == node && $0.isLost && $0.messageClass == .append }) { return [] }
       _ = place(first.text, on: node, at: axes.point(step.at, node))
     }
     let words = "has \(first.text)"

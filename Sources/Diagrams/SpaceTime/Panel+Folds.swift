@@ -184,7 +184,7 @@ extension Panel {
 
 extension Panel {
   private var timeAxis: TimeAxis {
-    TimeAxis(story: story, axes: axes, numbersEveryWindow: !style.isOverview, name: style.axisName)
+    TimeAxis(story: story, axes: axes, numbersEveryWindow: !style.isOverview || story.keepsEnds, name: style.axisName)
   }
 
   func drawAxis(at across: Double, on canvas: inout Canvas) { timeAxis.draw(at: across, on: &canvas) }

@@ -161,7 +161,8 @@ struct PlainStrip {
     // Of a loss by chance, a copy or a lie the table says nothing.
     let singular = lines.filter { $0.isLostByChance || $0.isDuplicate || $0.lie != nil }
     let hiddenVotes = tabled.subtracting(singular.map(\.message))
-    let routine = lines.count > Self.many ? Self.routine(in: overview) : []
+    let replies = lines.count > Self.many ? Self.routine(in: overview) : []
+    let routine = replies + scraps.filter { !replies.contains($0) }
     let victories = isEnlarged ? Self.votesOfVictories(in: overview).filter { !tabled.contains($0.message) } : []
     let hidden = hiddenVotes.union((routine + victories + ticks.arrows).map(\.message))
     lines.removeAll { hidden.contains($0.message) }
@@ -186,6 +187,14 @@ struct PlainStrip {
     leftOut += Legend.entry(counting: unfinished, besides: [], opening: "on their way at the end")
     leftOut += Legend.entry(counting: sparePassers(), besides: [], opening: "not drawn, with both ends outside")
     return isOneLine ? routine + heaped + victories : []
+  }
+
+  /// What is left of a round that has set out before a window, where all of that would lie among the first pills.
+  private var scraps: [Arrow] {
+    let story = overview.story
+    guard overview.options.gist, story.hasRoutineReplies, !story.facts.isImported else { return [] }
+    let early = lines.filter { $0.isRoutine && $0.detail.isEmpty && $0.start < story.from && $0.landing >= story.from }
+    return early.allSatisfy(overview.isAmongFirstPills) ? early : []
   }
 
   /// Takes away the messages that neither leave nor end in a window, where they outnumber its lanes, and returns them: such a line shows

@@ -133,7 +133,8 @@ struct Rounds {
     var rounds: [Round] = []
     var open: [NodeID: Int] = [:]
     // What has arrived before the window, and only waits in it, is no round of the window.
-    for (index, arrow) in story.arrows.enumerated() where arrow.landing >= story.from {
+    for (index, var arrow) in story.arrows.enumerated() where arrow.landing >= story.from {
+      if story.isLostOnWayToFallen(arrow) { arrow.fate = .lost(.down) }
       let leg = Round.Leg(from: arrow.source, to: arrow.target, type: arrow.type, fate: arrow.fate)
       switch arrow.messageClass {
       case .append:

@@ -45,7 +45,7 @@ struct Signs {
     func isNeedless(_ sign: Sign) -> Bool {
       sign.kind == .violation && repeats.contains(sign.step)
         || sign.kind == .decision && (story.equivocates(in: sign.step) || story.sparesCrowds && story.isLiar(sign.node))
-        || story.isOutshoneByCommit(sign)
+        || story.isOutshoneByCommit(sign) || story.isPartOfRecovery(sign)
         || sign.kind == .response(succeeded: true) && echoes.contains(sign.source)
     }
     needless = all.filter(isNeedless)
@@ -187,6 +187,14 @@ extension DrawnRun {
   fileprivate func isOutshoneByCommit(_ sign: Sign) -> Bool {
     guard showsGist, case .milestone(let rank) = sign.kind, dialect.milestones[rank].establishes else { return false }
     return facts.commitments.contains { $0.node == sign.node && $0.at == sign.at }
+  }
+
+  /// Whether it is a commit by which a node among many only catches up as it has recovered: that step has a pill and a sign already.
+  fileprivate func isPartOfRecovery(_ sign: Sign) -> Bool {
+    guard sign.kind == .commit, timeline.nodes.count > 3, !facts.isImported, !dialect.capabilities.hasVotes,
+      facts.milestones.contains(where: { $0.node == sign.node && $0.at == sign.at && isMarked($0) })
+    else { return false }
+    return nodeEvents[sign.node]?.last { $0.kind == .state && $0.time < sign.at }?.role == .preCandidate
   }
 
   /// Whether it is a sign that each message leaves, of a disk or a clock, and its message is not among the key messages that are drawn.

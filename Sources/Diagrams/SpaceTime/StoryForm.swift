@@ -137,8 +137,12 @@ struct StoryForm {
       counting: spared.filter { !pale.contains($0.message) },
       besides: story.chosen == nil ? [] : leftOut(besideChainIn: panels), opening: "not drawn")
     let bundle = [listeners?.legend(in: story)].compactMap(\.self)
+    let backlog = story.showsKeyMessages ? 0 : story.repliesToBacklog.count { !drawn.contains($0.message) }
+    let replies = Wording.count(backlog, "more reply", plural: "more replies", digits: true)
+    let waited: [Page.LegendEntry] = backlog == 0 ? [] : [.note("not drawn: \(replies) to what had waited")]
     bottom = page.drawLegend(
-      Legend.entries(panels, on: canvas) + bundle + leftOut + Legend.entry(ofIdleNodesIn: story), from: bottom + 20,
+      Legend.entries(panels, on: canvas) + bundle + leftOut + waited + Legend.entry(ofIdleNodesIn: story),
+      from: bottom + 20,
       on: &canvas)
     let account = story.account(of: panels, with: plan.columns.flatMap(\.arrows))
     // The picture is of the whole run, with bands for its ends; its axis is that of the story.
@@ -213,6 +217,9 @@ struct StoryForm {
     }
     if story.showsGist, plan.columns.count == 1, panel.hasMisleadingPill {
       style.terms = .ofCandidates
+      // Without pills on the voters, only its words say which of two rivals asks with the higher number.
+      let asked = Set(column.arrows.filter { $0.messageClass == .ask }.map(\.term))
+      if asked.count > 1, !story.dialect.capabilities.votesOnce { style.labelsWithTerm = true }
       panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
     }
     // Names are cut alike in all columns: for the one whose lanes are closest.

@@ -80,7 +80,10 @@ struct StoryPlan {
     }
     let given = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
     let orders = story.showsGist ? gists(of: story, given, isFixed: !options.nodes.isEmpty) : []
-    let all = orders.first?.folding ?? story.chosen.map(Folding.init(gist:)) ?? Folding(story, minimumRepeats: 1)
+    let backlog = options.gist ? story.repliesToBacklog : []
+    let all =
+      orders.first?.folding ?? story.chosen.map(Folding.init(gist:))
+      ?? Folding(story, minimumRepeats: 1, sparing: backlog)
     guard
       let order = orders.first?.order ?? order(for: all.arrows, in: story, given)
         ?? (isForced || !options.enlargements ? given : nil)
@@ -93,7 +96,7 @@ struct StoryPlan {
         return StoryPlan(story, folding, grid, order, leastTilt: tilt, takesAnyHeight: tilt < tilts.least)
       }
     }
-    let spare = story.showsKeyMessages ? nil : Folding(story, minimumRepeats: 3)
+    let spare = story.showsKeyMessages ? nil : Folding(story, minimumRepeats: 3, sparing: backlog)
     var ways = spare.flatMap { $0.arrows.count <= few ? [way($0, single[0])] : nil } ?? []
     // A long duel among many is a thicket, and has a strip of its own.
     let most = story.isDuel && order.count > 4 ? few * 3 / 2 : SpaceTimeFigure.mostStoryArrows
@@ -245,10 +248,11 @@ struct StoryPlan {
 
     init(gist: [Arrow]) { (repeats, arrows) = ([], gist) }
 
-    init(_ story: DrawnRun, minimumRepeats: Int) {
+    init(_ story: DrawnRun, minimumRepeats: Int, sparing spared: Set<Arrow>) {
       repeats = Rounds.repeats(in: story, minimum: minimumRepeats)
       let hidden = Set(repeats.flatMap(\.arrows))
-      arrows = story.arrows.enumerated().filter { !hidden.contains($0.offset) }.map(\.element)
+      arrows = story.arrows.enumerated().filter { !hidden.contains($0.offset) && !spared.contains($0.element) }.map(
+        \.element)
     }
   }
 

@@ -296,7 +296,7 @@ struct ZoomPanel {
   private func drawRows(from y: Double, on canvas: inout Canvas) -> Double {
     let row = CutRow(story: part, order: frame.order, time: frame.time)
     var end =
-      (part.showsGist || part.sparesCrowds) && !row.isEmpty
+      (part.showsGist || !part.facts.isImported) && !row.isEmpty
       ? row.draw(from: y + 3, isUnderStrip: false, on: &canvas) : y
     if part.isChronicle {
       let strip = LeaderStrip(story: part, time: frame.time)

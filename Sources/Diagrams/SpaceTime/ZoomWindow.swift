@@ -57,11 +57,20 @@ struct ZoomWindow: Hashable {
     guard let core = focused ?? choose(where: isLegible) else { return nil }
     let window = core.framed(in: story)
     // Framed, it may hold no message or a hairball. Where no log has messages, changes of state are what there is to see.
-    let count = story.part(from: window.from, to: window.to).arrows.count {
+    let part = story.part(from: window.from, to: window.to)
+    let count = part.arrows.count {
       !surplus.contains($0.message) && (window.contains($0.start) || !story.sparesCrowds)
     }
     let isOfNoUse = !(story.arrows.isEmpty && story.facts.isImported) && !(1...2 * mostMessages).contains(count)
-    return isOfNoUse || (window.to - window.from).microseconds > span / 2 ? nil : window
+    // Around a fault of a simulated run there may be nothing but rounds like all the others.
+    let isRoutine =
+      !story.facts.isImported && story.facts.hasRoles && part.changes.allSatisfy(story.isFault)
+      && part.arrows.allSatisfy {
+        [.append, .ok].contains($0.messageClass) && $0.detail.isEmpty && !$0.isLostByChance && !$0.isDuplicate
+          && !$0.isTelling && $0.lie == nil
+      }
+      && !story.told.contains { window.contains($0.at) && !story.isFault(at: $0.at) }
+    return isOfNoUse || isRoutine || (window.to - window.from).microseconds > span / 2 ? nil : window
   }
 
   /// The stretches of a run of thousands of messages in which most changes, the weightiest first.
