@@ -109,6 +109,7 @@ struct CauseOfStandstillTests: SpaceTimeCases {
   }
 
   @Test func `rounds to nodes that are down are folded, whatever becomes of them on the way`() throws {
+    var count = 0
     for seed in Self.seeds {
       let run = try ownRun(
         seed: seed, nodes: 3, seconds: 2, loss: 10, ["at: 900ms, crash: follower 1", "at: 900ms, crash: follower 1"])
@@ -116,7 +117,9 @@ struct CauseOfStandstillTests: SpaceTimeCases {
       guard facts.leaderships.last?.stretch.isOpen == true else { continue }
       let scene = try scene(run) { ($0.from, $0.to) = (.milliseconds(1_000), .milliseconds(1_600)) }
       #expect(drawn(in: scene).count <= 6, "seed \(seed)")
+      count += 1
     }
+    #expect(count > 3)
   }
 
   @Test func `a window does not enlarge routine, nor draw the scraps of a round under its first pills`() throws {

@@ -4,7 +4,7 @@ import Timelines
 ///
 /// A round is foldable when it has the same source, types, targets and fates as the round before (all arrived and were
 /// answered, or the same ones died), no node changed state during it, and its distance from the round before is within
-/// 20 % of the first distance.
+/// 20 % of the first distance. What is lost by chance on its way to a node that is down counts as dying there.
 struct Rounds {
   struct Repeat: Hashable {
     /// Indices into the story's arrows of all messages of all folded rounds.

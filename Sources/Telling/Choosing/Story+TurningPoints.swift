@@ -46,7 +46,7 @@ extension Story {
     }
   }
 
-  /// Of a part in which the leader of the newest term leads from end to end, while an older one is paused or crashes: nil for any other.
+  /// Of a part in which the leader of the newest term leads from end to end, beside older ones or not: nil for any other.
   func leadBesideOutlived() -> (any Headline)? {
     guard let leader = lastingLeader, leader.stretch.isEarlier, facts.leaderless.isEmpty else { return nil }
     return turningPoint() ?? stall(of: leader) ?? LeadsThroughout(leadership: leader, run: run)

@@ -79,7 +79,7 @@ struct LeadsOnAfterHeal: Headline {
 }
 
 extension Wording {
-  /// "A goes on leading"; "A is still the primary", where nobody is said to lead.
+  /// "A goes on leading"; "A is still the primary", in a dialect that says "is primary" for "leads".
   func leadsOn(_ leadership: Leadership) -> String {
     "\(name(leadership.node)) \(lead.one.hasPrefix("is ") ? "is still the \(leader.one)" : "goes on leading")"
   }
