@@ -24,6 +24,7 @@ struct YearTests {
   func `a day passes every rule, and what its sheet says is true`(day: Int) throws {
     let study = try Study(Prompt(Self.seed(day)))
     #expect(study.faults == [])
+    #expect(study.masses.masses.allSatisfy { $0.lightness > study.masses.shadowLightness + 5 })
     expectRelations(study)
     try expectRay(study)
     expectVanishingEdges(study.life)
@@ -96,6 +97,12 @@ struct YearTests {
       zip($0, $0.dropFirst() + $0.prefix(1)).map { Segment($0, $1) }
     }
     #expect(sides.contains { $0.distance(to: end) < 0.008 })
+    // On an apple it begins where light and shade meet.
+    if study.life.objects[ray.object].kind == .apple {
+      let (shade, width) = (study.view.formShade(below: 0.13), Double(study.view.width))
+      let near = round(study.life.camera.frame(ray.point), 0.012).map { shade.contains($0.x * width, $0.y * width) }
+      #expect(near.contains(true) && near.contains(false))
+    }
   }
 
   private func expectVanishingEdges(_ life: StillLife) {

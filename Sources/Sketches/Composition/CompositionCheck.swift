@@ -183,6 +183,12 @@ struct CompositionCheck {
     return life.objects.indices.flatMap { index -> [CompositionFault] in
       let box = boxes[index]
       var levels = [("top", box.minY), ("foot", box.maxY)]
+      // The stalk is too slight to hide that the table's edge runs into the top of the fruit.
+      if life.objects[index].kind == .apple {
+        levels += [
+          ("shoulder", life.objects[index].patches[0].points.map { life.camera.frame($0).y }.min() ?? box.minY)
+        ]
+      }
       for ring in life.objects[index].rims {
         let rim = Path.polyline(ring.map(life.camera.frame)).bounds ?? box
         levels += [("rim", rim.minY), ("rim", rim.maxY)]

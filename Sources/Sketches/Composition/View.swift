@@ -48,7 +48,10 @@ struct View: Sendable {
     var solid = shadow(of: object.patches.filter { !$0.material.isGreen }, life, empty) { _ in true }.closed()
     let green = object.patches.filter(\.material.isGreen)
     guard !green.isEmpty, solid.intersection(table).withoutScraps().bounds != nil else { return solid }
-    let leaves = shadow(of: green, life, empty) { _ in true }.closed().smoothed(reach: 0.012)
+    // The stalks join it to that of the pot, which would else seem to be the end of it.
+    var whole = shadow(of: green, life, empty) { _ in true }
+    whole.formUnion(solid)
+    let leaves = whole.closed().smoothed(reach: 0.012, oneIn: 4).smoothed(reach: 0.009)
     solid.formUnion(leaves.intersection(table).withoutScraps(under: 5 * Mask.scrap))
     return solid
   }

@@ -59,7 +59,9 @@ struct Landmark {
       (object.kind != .apple ? name : isLeaf ? "apple leaf" : "apple stalk", .top, top),
       (body, .foot, outermost(object.patches[0].points, 0, 1)),
     ]
-    if let ring = object.rims.first {
+    // The rim of a jug ends in its spout.
+    let spouted = object.kind == .jug ? object.patches.first { $0.name == "lip" }?.edgeLines.first : nil
+    if let ring = spouted ?? object.rims.first {
       let owner = object.kind == .lamp ? "shade" : body
       let kind: Kind = object.kind == .bottle ? .shoulder : object.kind == .apple ? .side : .rim
       found += [-1, 1].map { (owner, kind, outermost(ring, $0, 0)) }

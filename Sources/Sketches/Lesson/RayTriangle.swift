@@ -17,7 +17,7 @@ struct RayTriangle: Hashable, Sendable {
     let life = view.life
     var best: (cost: Double, ray: RayTriangle)?
     for (index, object) in life.objects.enumerated() {
-      let (points, name) = Self.sources(object)
+      let (points, name) = Self.sources(object, life)
       for point in points where view.isSeen(point) {
         var ray = RayTriangle(point, name, of: index, life.light)
         let corners = ray.corners(life.camera)
@@ -44,12 +44,14 @@ struct RayTriangle: Hashable, Sendable {
     shadow = light.shadow(of: point)
   }
 
-  /// The points of an object that one can put a finger on; on a form without a rim, those round its widest ring.
-  private static func sources(_ object: StillObject) -> (points: [Vector3], name: String) {
+  /// The points of an object that one can put a finger on; on an apple, those where light and shade meet.
+  private static func sources(_ object: StillObject, _ life: StillLife) -> (points: [Vector3], name: String) {
     if !object.blocks.isEmpty { return (object.topEdges.map { $0[0] }, "corner") }
     let lips = object.patches.filter { ["lip", "pot lip", "mouth", "collar"].contains($0.name) }
     if let lip = lips.last?.edgeLines.first { return (lip, "rim") }
-    return (Array(object.rims.joined()), object.kind == .apple ? "edge" : "rim")
+    guard object.kind == .apple, let skin = object.patches.first else { return (Array(object.rims.joined()), "rim") }
+    let lit = skin.lit(by: life.light.direction, seenFrom: life.camera.position)
+    return (zip(skin.points, lit).filter { (0.06...0.2).contains($1) && $0.z > 0.3 }.map(\.0), "edge")
   }
 
   /// Whether there is both shadow and lit table beside a point of the frame, and no object near.

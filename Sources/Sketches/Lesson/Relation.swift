@@ -15,7 +15,7 @@ struct Relation: Hashable, Sendable {
 
   var kind: Kind
   /// In the frame: three corners; three points in their order; the upper and the lower edge; the ends of the gap, then
-  /// those of the width, then the edge above which the gap ends.
+  /// those of the width, then the edge above which the gap ends, and the two between which the width is measured.
   var points: [Point]
   /// What follows the name of the kind: "plant’s top, book’s corner, cup’s foot".
   var words: String

@@ -98,14 +98,16 @@ struct RelationFinder {
       for (other, name) in sides + facing.filter({ $0.place.y > edge.place.y }).map({ ($0.place, $0.owner) }) {
         let end = Point(other.x, edge.place.y)
         let isBare = !stride(from: 0.06, to: 0.95, by: 0.02).contains { view.isCovered(edge.place.toward(end, by: $0)) }
-        if isBare { gaps.append(([edge.place, end], other, "\(edge.owner) to \(name)")) }
+        // Another part of a box may reach farther than the corner from which it is measured.
+        if isBare { gaps.append(([edge.place, end], other, "\(edge.isEdge ? edge.owner : edge.name) to \(name)")) }
       }
     }
     let pairs = gaps.flatMap { gap in
       widths.map { left, right in
         let y = (left.place.y + right.place.y) / 2
         return Relation(
-          kind: .gap, points: gap.ends + [Point(left.place.x, y), Point(right.place.x, y), gap.other],
+          kind: .gap,
+          points: gap.ends + [Point(left.place.x, y), Point(right.place.x, y), gap.other, left.place, right.place],
           words: "\(gap.words), as wide as the \(left.owner)", isMakeshift: [0, 1].contains(gap.ends[1].x))
       }
     }

@@ -64,7 +64,7 @@ struct MassPlan: Sendable {
       }
       let start =
         index == -1
-        ? 48
+        ? done.values.map { $0 - Self.step / 2 }.reduce(48, min)
         : order.filter { masses[$0].tone + Self.clearly < masses[index].tone }.compactMap { done[$0] }.reduce(87, min)
       done[index] = min(start, (beside.min() ?? 100) - Self.step - 0.8)
     }

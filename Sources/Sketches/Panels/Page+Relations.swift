@@ -85,7 +85,9 @@ extension Relation {
     case .plumb:
       let x = (points[0].x + points[1].x) / 2
       return longer(Point(x, points[0].y), Point(x, points[1].y))
-    case .gap: return [[points[0], points[1]], [points[2], points[3]], [points[1], points[4]]]
+    case .gap:
+      return [[points[0], points[1]], [points[2], points[3]], [points[1], points[4]]]
+        + zip(points[2...3], points.dropFirst(5)).map { [$0, $1] }
     }
   }
 }

@@ -64,7 +64,7 @@ extension ObjectKind {
     case .box: (0.5, 0.5, 1.5)
     case .shoe: (0.4, 0.1, 2.4)
     case .cup: (0.5, 0.35, 1.5)
-    case .apple: (0.72, 0.05, 1.6)
+    case .apple: (0.47, 0.05, 2.6)
     }
   }
 

@@ -5,7 +5,9 @@ extension Mask {
   static let scrap = 0.00064
 
   /// Every pixel as most of those within `reach`, a part of the width, are: teeth and hairs go, narrow gaps close.
-  func smoothed(reach: Double = 0.006) -> Mask {
+  ///
+  /// - Parameter oneIn: a pixel is set where more than one in so many round it are.
+  func smoothed(reach: Double = 0.006, oneIn: Int = 2) -> Mask {
     let reach = max(Int(Double(width) * reach), 1)
     guard let box = bounds else { return self }
     let (left, top) = (Int(box.minX), Int(box.minY))
@@ -25,7 +27,7 @@ extension Mask {
       for x in 0..<columns {
         let (from, to) = (max(x - reach, 0), min(x + reach + 1, columns))
         let count = Int(sums[below + to] - sums[below + from] - sums[above + to] + sums[above + from])
-        result.values[(top + y) * width + left + x] = 2 * count > (2 * reach + 1) * (2 * reach + 1) ? 255 : 0
+        result.values[(top + y) * width + left + x] = oneIn * count > (2 * reach + 1) * (2 * reach + 1) ? 255 : 0
       }
     }
     return result
