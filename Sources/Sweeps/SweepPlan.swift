@@ -23,7 +23,7 @@ public struct SweepPlan: Sendable {
   ///   - seeds: at least one.
   ///   - variations: each of another key.
   ///   - measures: what is asked for; nil for all. `violations` is always measured, so that no broken rule goes unseen, and
-  ///     `end` and `at-rest` beside a wait, for the runs that wait in vain, and `unfinished`, `still-spreading`, `unserved` or `still-leaderless` beside what the end may cut short.
+  ///     `end` and `at-rest` beside a wait, for the runs that wait in vain, and beside what the end may cut short the measure that says whether it has.
   ///   - shard: the part of the rows that is to be made.
   public init(
     seeds: Seeds, variations: [Variation] = [], measures: [Measure]? = nil, shard: Shard? = nil

@@ -40,7 +40,7 @@ public struct SweepTally: Sendable {
     for row in rows {
       for (place, column) in columns.enumerated() {
         let (counter, value) = (row.combination * columns.count + place, row.values[column.index])
-        if let value, let openEnd = column.openEnd, row.values[openEnd] == 1 {
+        if let value, let openEnd = column.openEnd, row.values[openEnd] ?? 0 > 0 {
           counters[counter].add(nil)
           counters[counter].censor(after: value)
           continue

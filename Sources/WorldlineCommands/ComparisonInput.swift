@@ -88,6 +88,12 @@ struct ComparisonInput {
     let labels = areTitled ? titles : labels
     let compared = ComparedRuns(
       runs, labels: labels, zero: alignment?.words, parameter: parameter, by: try askedMeasure(), in: library)
+    if let name = command.measure, let title = try askedMeasure()?.title,
+      !compared.numbers.contains(where: { $0.name == title })
+    {
+      Console.note(
+        "note: --measure \(name) does not tell these runs apart: it is equal, missing or unfair to one of them")
+    }
     return ComparisonData(compared, parameter: parameter)
   }
 
@@ -183,9 +189,9 @@ struct ComparisonInput {
         of: list.cases, seeds: seeds, measure: measure, alignment: alignment,
         threads: command.threads ?? Sweep.processors)
     }
-    if let failed = zip(list.cases, reports).first(where: { $1.failures == seeds.count }) {
-      // Every run of the case fails: the first says why.
-      _ = try failed.0.run(seed: seeds[0], alignment: alignment)
+    if let row = reports.firstIndex(where: { $0.failures == seeds.count }) {
+      Console.note("note: none of the \(seeds.count) runs of the row '\(report.labels[row])' can be drawn; the first:")
+      _ = try list.cases[row].run(seed: seeds[0], alignment: alignment)
     }
     let medians = try zip(list.cases, reports).map { try $0.run(seed: $1.medianSeed, alignment: alignment) }
     return ComparisonData(

@@ -104,11 +104,27 @@ struct SweepCommand: ParsableCommand {
         Console.note("note: a sweep has no place for the notes of its runs; 'worldline run' draws them")
       }
     }
+    if hasTables { noteIdleEvents(of: sweep) }
     if !printsRows { try SweepTables.print(reports, asJSON: json) }
     guard let failure = tables.brokenRules(scenario: scenario, settings: sweep.settings) else { return }
     // A cluster would take a shard that has found something for one that has crashed, and start it again.
     guard shard != nil else { throw failure }
     Console.note("note: \(failure.description)")
+  }
+
+  /// A row may look good only because its fault finds nobody to befall. The first seed of each is tried, where that adds a tenth to the runs at most.
+  private func noteIdleEvents(of sweep: Sweep) {
+    let plan = sweep.plan
+    guard !sweep.scenario.events.isEmpty, plan.seeds.count >= 10,
+      (2...DistributionFigure.mostRows).contains(plan.combinations.count)
+    else { return }
+    for combination in plan.combinations {
+      guard let run = try? sweep.scenario.run(seed: plan.seeds[0], overrides: sweep.settings + combination) else {
+        continue
+      }
+      let words = combination.map { "\($0.key)=\($0.value)" } + ["seed \(plan.seeds[0])"]
+      Console.noteIdleEvents(of: sweep.scenario, in: run, called: words.joined(separator: ", "))
+    }
   }
 
   private func asked() throws -> [Measure] { try measure.map { name in try MeasureCatalog.measure(named: name) } }

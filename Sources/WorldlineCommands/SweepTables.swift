@@ -39,11 +39,17 @@ struct SweepTables {
         + "\(Worldline.program) run \(scenario) --seed \(first.seed)\(words)")
   }
 
-  /// What the runs have values of; of those that elect, how long it took and not how long they were without a leader.
+  /// What the runs have values of. Of those that elect, how long it took and not how long they were without a leader, unless that
+  /// would praise a row which is without one for much longer than another: its first leader may come after the fault that the others suffer.
   private func principalMeasure() throws -> Measure {
     let measure = MeasureCatalog.principal(by: tally.statistics)
-    return measure.name == "time-without-leader"
-      ? try MeasureCatalog.measure(named: "time-to-stable-leader") : measure
+    guard measure.name == "time-without-leader" else { return measure }
+    let stable = try MeasureCatalog.measure(named: "time-to-stable-leader")
+    let medians = zip(tally.statistics(of: stable), tally.statistics(of: measure)).compactMap { stable, vacant in
+      stable.median.flatMap { since in vacant.median.map { (since: since, vacant: $0) } }
+    }
+    guard let soonest = medians.min(by: { $0.since < $1.since }) else { return stable }
+    return medians.contains { 3 * $0.vacant < 2 * soonest.vacant } ? measure : stable
   }
 }
 

@@ -94,7 +94,7 @@ struct ComparedTruthTests {
     case "decide differently":
       guard case .parts(let parts)? = argument("decided") else { return false }
       return zip(parts, runs).allSatisfy { part, run in
-        part.arguments.first?.value == .words(Set(run.events("decide").compactMap { $0.text("value") }).sorted())
+        part.arguments.first?.value == .words(Set(run.honestDecisions.compactMap { $0.text("value") }).sorted())
       }
     case "convict differently":
       guard case .parts(let parts)? = argument("convicted") else { return false }

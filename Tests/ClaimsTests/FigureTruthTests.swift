@@ -69,6 +69,10 @@ struct FigureTruthTests {
             for altered in claim.alterations(of: key, nodes: run.nodes) where altered[key] != claim[key] {
               // Two nodes may crash at one instant.
               if lists.contains(where: { $0.kind == claim.kind && $0.arguments == altered.arguments }) { continue }
+              // Of two rows with the same members, either shares as little with a third.
+              let rows = claim["quorums"].list.map(\.texts)
+              let members = [claim, altered].map { rows.dropFirst(max(($0[key].number ?? 0) - 1, 0)).first }
+              if claim.kind == "quorums overlap", key == "first", members[0] == members[1] { continue }
               tried["\(claim.kind).\(key)", default: 0] += 1
               if check(run, altered) { missed["\(claim.kind).\(key)", default: 0] += 1 }
             }

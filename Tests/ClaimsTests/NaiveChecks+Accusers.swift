@@ -41,6 +41,15 @@ extension NaiveChecks {
       }
       return refused.min() == claim["first_us"].number && refused.count == claim["count"].number
     },
+    "take a false number": { run, claim in
+      let learned = run.events("learn").filter { $0.text("item") == claim["item"].text }
+      let truth = learned.first?.number("version")
+      return claim["nodes"].texts
+        == run.nodes.filter { node in
+          let versions = learned.filter { $0.node == node }.map { $0.number("version") }
+          return versions.first == truth && versions.contains { $0 != truth }
+        }
+    },
     "is told otherwise": { run, claim in
       run.events("learn", on: claim["node"].text).contains {
         $0.time == claim["at_us"].number && $0.text("item") == claim["version"].text && claim["node"].text != nil

@@ -97,7 +97,8 @@ extension NaiveChecks {
           )
         }
       }
-      let least = pairs.first { $0.shared.count == pairs.map(\.shared.count).min() }
+      let closest = pairs.filter { $0.shared.count == pairs.map(\.shared.count).min() }
+      let least = closest.first { $0.read == claim["read_us"].number } ?? closest.first
       return claim["reads"].number == pairs.count && claim["apart"].number == pairs.count(where: \.shared.isEmpty)
         && claim["write_us"].number == least?.write && claim["read_us"].number == least?.read
         && claim["shared"].texts.sorted() == least?.shared.sorted() ?? []

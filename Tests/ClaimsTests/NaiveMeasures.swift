@@ -234,9 +234,13 @@ enum NaiveMeasures {
     "time-to-answer": { run in
       let done = run.events("response").filter(\.fields["succeeded"].flag)
       let waits = Dictionary(grouping: run.events("request")) { $0.number("number") }.map { number, asked in
-        done.first { $0.number("number") == number }.map { $0.time - (asked.map(\.arrival).min() ?? 0) }
+        (done.first { $0.number("number") == number }?.time ?? run.end) - (asked.map(\.arrival).min() ?? 0)
       }
-      return waits.contains(nil) ? nil : waits.compactMap(\.self).max()
+      let isRefused = Dictionary(grouping: run.events("request")) { $0.number("number") }.contains { number, asked in
+        let answers = run.events("response").filter { $0.number("number") == number }
+        return !done.contains { $0.number("number") == number } && answers.contains { $0.time >= asked.last?.time ?? 0 }
+      }
+      return isRefused ? nil : waits.max()
     },
     "longest-without-service": { longestWithoutService($0)?.length },
     "unserved": { longestWithoutService($0)?.isOpen == true ? 1 : 0 },
@@ -245,14 +249,15 @@ enum NaiveMeasures {
     },
     "refused-requests": { $0.refusedRequests },
     "nodes-that-decide": { run in Set(run.events("decide").compactMap(\.node)).count },
-    "decisions": { run in Set(run.events("decide").compactMap { $0.text("value") }).count },
+    "decisions": { run in Set(run.honestDecisions.compactMap { $0.text("value") }).count },
     "time-to-decide": { run in
       let acceptors =
         run.header["settings"]["acceptors"].text
         ?? run.header["settings"].list.first { $0.texts.first == "acceptors" }?.texts.last
       let untold = stride(from: 1, through: Int(acceptors ?? "") ?? 0, by: 2).filter { $0 < run.nodes.count }.max() ?? 0
-      let firsts = run.nodes.dropLast(untold).compactMap { run.events("decide", on: $0).first?.time }
-      let waits = run.nodes.dropLast(untold).contains {
+      let awaited = run.nodes.dropLast(untold).filter { run.lies(of: $0).isEmpty }
+      let firsts = awaited.compactMap { run.events("decide", on: $0).first?.time }
+      let waits = awaited.contains {
         running(in: run).contains($0) && run.events("decide", on: $0).isEmpty
       }
       return waits ? nil : firsts.max()

@@ -8,8 +8,9 @@ extension NaiveRun {
       held[event.node] = held[event.node, default: []].prefix((event.number("index") ?? 1) - 1) + [event.text("value")]
       if !all.contains(where: { $0.text("value") == event.text("value") }) { all.append(event) }
     }
-    let chains = Array(held.values)
     let running = nodes.filter { !isDown($0, before: events.count) }
+    let longest = running.map { held[$0]?.count ?? 0 }.max() ?? 0
+    let chains = nodes.filter { running.contains($0) || held[$0]?.count ?? 0 >= longest }.compactMap { held[$0] }
     let voters = running.isEmpty ? nodes : running
     let kept = all.map { $0.text("value") }.filter { block in
       2 * voters.count { held[$0]?.contains(block) == true } > voters.count

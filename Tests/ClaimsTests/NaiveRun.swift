@@ -178,6 +178,8 @@ final class NaiveRun {
 
   func events(on node: String) -> [Event] { events.filter { $0.node == node } }
 
+  var honestDecisions: [Event] { events("decide").filter { lies(of: $0.node).isEmpty } }
+
   /// The falsified messages that are seen to be sent.
   func lies(of node: String?) -> [Message] {
     messages.values.filter { $0.source == node && $0.lie != nil && $0.sent >= begin }

@@ -11,6 +11,18 @@ struct AgreementMeasureTests {
     try MeasureCatalog.measure(named: name).value(of: ScenarioCatalog.scenario(named: scenario).run())
   }
 
+  @Test func `a run that leaves a request undone is censored in its time to answer`() throws {
+    let (time, undone) = (
+      try MeasureCatalog.measure(named: "time-to-answer"), try MeasureCatalog.measure(named: "undone-requests")
+    )
+    let sweep = try Sweep(
+      of: ScenarioCatalog.scenario(named: "raft-replication"), settings: [Override(parsing: "loss=50%")],
+      plan: SweepPlan(seeds: Seeds(parsing: "0..<40"), measures: [time]))
+    let rows = try sweep.run()
+    let waiting = rows.count { $0.value(of: undone) ?? 0 > 0 && $0.value(of: time) != nil }
+    #expect(waiting > 3 && sweep.statistics(of: time, in: rows)[0].censored.count == waiting)
+  }
+
   @Test(arguments: [
     "raft-overwritten-entry", "gossip-push", "gossip-partition-heal", "gossip-byzantine", "two-phase-commit",
   ])

@@ -24,7 +24,8 @@ enum ChainFigure {
       throw .tooMany(tree.blocks.count, of: "blocks", limit: mostBlocks, remedy: "end sooner with --to")
     }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
-    return try ChainPicture(tree, seen, options).scene(canvas)
+    return try ChainPicture(tree, seen, options).scene(
+      canvas, faultsOf: DrawnRun(facts.timeline, facts, options: options))
   }
 }
 
@@ -93,7 +94,7 @@ private struct ChainPicture {
 
   private func x(_ time: Instant) -> Double { plot.start + scale * Double((time - facts.begin).microseconds) }
 
-  func scene(_ canvas: Canvas) throws(DiagramError) -> Scene {
+  func scene(_ canvas: Canvas, faultsOf story: DrawnRun) throws(DiagramError) -> Scene {
     var canvas = canvas
     let page = Page(options)
     let headline = options.headline ?? telling.headline
@@ -101,7 +102,8 @@ private struct ChainPicture {
     guard count <= ChainFigure.mostRows else {
       throw .tooMany(count, of: "rows of forks", limit: ChainFigure.mostRows, remedy: "end sooner with --to")
     }
-    let top = page.drawHeader(headline, options.subtitle ?? telling.subtitle, on: &canvas) + 14
+    let header = page.drawHeader(headline, options.subtitle ?? telling.subtitle, on: &canvas)
+    let top = drawFaults(of: story, from: header, on: &canvas) + 14
     let bottom = top + Double(count - 1) * Self.rowHeight
     drawRowNames(count, from: top, on: &canvas)
     if forksAtGenesis { drawGenesis(at: genesis(top), on: &canvas) }
@@ -133,6 +135,16 @@ private struct ChainPicture {
     scene.messages.total = facts.timeline.messages.count
     scene.messages.outside = scene.messages.total
     return scene
+  }
+
+  /// Cuts and outages in rows above the blocks, since most forks come of them; returns the y below.
+  private func drawFaults(of story: DrawnRun, from top: Double, on canvas: inout Canvas) -> Double {
+    let time = TimeMap(facts.begin...facts.end, start: plot.start, scale: scale)
+    let cuts = CutRow(story: story, order: [], time: time)
+    var drawn = ContentRows.Drawn()
+    let y = cuts.draw(from: top, isUnderStrip: false, on: &canvas) - (cuts.isEmpty ? 0 : LeaderStrip.air)
+    let bottom = AbsenceStrip(story: story, time: time).draw(from: y, &drawn, on: &canvas)
+    return bottom > top ? bottom + 24 : top
   }
 
   private func drawRowNames(_ count: Int, from top: Double, on canvas: inout Canvas) {

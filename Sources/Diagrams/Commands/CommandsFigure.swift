@@ -121,7 +121,10 @@ private struct CommandsPicture {
       let band = Rect(minX: x(crowd.stretch.from) - 1, minY: y - 7, maxX: x(crowd.stretch.to) + 1, maxY: y + 7)
       canvas.drawCrowd(band, words: crowd.words(counting: "requests"), in: .head)
     }
-    for attempt in attempts.singles {
+    for attempt in attempts.singles.filter(findsNodeDown) {
+      canvas.drawMiss(at: Point(x(attempt.at), y), Tag(.mark, style: "asked in vain"))
+    }
+    for attempt in attempts.singles where !findsNodeDown(attempt) {
       canvas.fill(
         .circle(Point(x(attempt.at), y), radius: 3.2), theme.ink, Tag(.mark, style: "asked"), in: .mark,
         hint: "asked of \(facts.name(attempt.node)) at \(attempt.at)")
@@ -155,6 +158,13 @@ private struct CommandsPicture {
     canvas.drawTimeAxis(step, facts.begin...facts.end, from: plot.start, to: plot.end, y: y, at: x)
   }
 
+  private func findsNodeDown(_ attempt: ClientRequest.Attempt) -> Bool {
+    facts.outages.contains {
+      $0.isDown && $0.provenance == .logged && $0.node == attempt.node && $0.stretch.from < attempt.at
+        && $0.stretch.holds(at: attempt.at)
+    }
+  }
+
   private func legend(_ theme: Theme) -> [Page.LegendEntry] {
     var entries = [
       Page.LegendEntry(
@@ -163,6 +173,13 @@ private struct CommandsPicture {
         canvas.fill(.circle(Point(point.x + 4, point.y), radius: 3.2), theme.ink, Tag(.legend), in: .mark)
       }
     ]
+    let attempts = fates.flatMap(\.request.attempts).filter { (facts.begin...facts.end).contains($0.at) }
+    if attempts.contains(where: findsNodeDown) {
+      entries.append(
+        Page.LegendEntry(words: "finds its node down", swatchWidth: 8) {
+          $0.drawMiss(at: $1 + Point(4, 0), Tag(.legend))
+        })
+    }
     if fates.contains(where: { $0.committed != nil }) {
       entries.append(
         Page.LegendEntry(words: facts.dialect.words[.commit].done, swatchWidth: 4) { canvas, point in

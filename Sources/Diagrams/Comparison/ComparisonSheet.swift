@@ -118,9 +118,11 @@ struct ComparisonSheet {
     return position.y + ComparisonMetrics.labelLeading * Double(max(label.count - 1, 0))
   }
 
-  /// The names of all lanes that are drawn, so that a node is called the same in every run.
+  /// The names of all lanes that are drawn, so that a node is called the same in every run; numbers follow the order of the run, not that of the lanes.
   func names(size: Double, weight: TextRun.Weight, width: Double, _ canvas: Canvas) -> KeyedNames {
-    let names = data.rows.indices.flatMap { row in nodes(of: row).map { data.rows[row].run.timeline.name($0.node) } }
+    let names = data.rows.indices.flatMap { row in
+      nodes(of: row).map(\.node).sorted().map(data.rows[row].run.timeline.name)
+    }
     return KeyedNames(names, size: size, weight: weight, width: width, canvas)
   }
 

@@ -13,12 +13,17 @@ struct LogsLayout {
   private let isBeside: Bool
   /// What names take before the logs.
   private let names: Double
+  private let laneNames: KeyedNames
+  /// Of all logs together, so that what is left of a command tells it from those of other runs too.
+  private let commands: LongValues
+  /// What a cell takes where there is room.
+  private let wishedCell: Double
 
   private typealias Own = ComparisonMetrics
   private static let cellHeight = 30.0
   private static let rowHeight = 36.0
-  private let laneNames: KeyedNames
-  private static let widestCell = 52.0
+  private static let usualCell = 52.0
+  private static let widestCell = 260.0
   private static let leastCell = 30.0
   private static let widestName = 80.0
 
@@ -36,6 +41,13 @@ struct LogsLayout {
     }
     laneNames = sheet.names(size: Metrics.labelSize, weight: .semibold, width: Self.widestName, canvas)
     names = max(26, laneNames.width) + 8
+    let values = zip(data.rows, logs).flatMap { row, log in
+      Set(log.logs.joined().compactMap { $0?.value }).map(row.run.timeline.text)
+    }
+    commands = LongValues(values)
+    let longest = Set(values).sorted { ($0.count, $0) > ($1.count, $1) }.prefix(16)
+    let widest = longest.map { canvas.width($0.tamed(to: 80), size: Metrics.smallSize) + 10 }.max() ?? 0
+    wishedCell = min(max(widest, Self.usualCell), Self.widestCell)
   }
 
   mutating func scene() -> Scene {
@@ -44,7 +56,7 @@ struct LogsLayout {
     var y = page.drawHeader(title, sheet.data.subtitle, on: &canvas)
     let count = isBeside ? sheet.data.rows.count : 1
     let width = (page.right - page.left - 16 * Double(count - 1)) / Double(count)
-    let columns = Columns(length: longest, firstDifferent: firstDifferent, room: width - names)
+    let columns = Columns(length: longest, firstDifferent: firstDifferent, room: width - names, wished: wishedCell)
     var bottom = y
     for index in sheet.data.rows.indices {
       let left = page.left + (isBeside ? (width + 16) * Double(index) : 0)
@@ -71,7 +83,7 @@ struct LogsLayout {
     /// Indices beyond the last one shown.
     let left: Int
 
-    init(length: Int, firstDifferent: Int, room: Double) {
+    init(length: Int, firstDifferent: Int, room: Double, wished: Double) {
       let most = max(1, Int(room / LogsLayout.leastCell))
       let isLong = length > most
       skipped = isLong ? max(0, min(firstDifferent - 2, length - most + 1)) : 0
@@ -79,7 +91,7 @@ struct LogsLayout {
       let last = min(max(length, 1), skipped + max(cells, 1))
       shown = skipped + 1...max(last, skipped + 1)
       left = max(0, length - last)
-      cell = min(LogsLayout.widestCell, room / Double(shown.count + (skipped > 0 ? 2 : 0)))
+      cell = min(wished, room / Double(shown.count + (skipped > 0 ? 2 : 0)))
     }
   }
 
@@ -143,9 +155,10 @@ struct LogsLayout {
         let rect = Rect(minX: x(index) + 1, minY: y, maxX: x(index) + columns.cell - 1, maxY: y + Self.cellHeight)
         draw(cell(real, index, in: row), isDifferent: isDifferent(real, index, in: row), row, rect)
       }
+      let committed = logs[row].commits[Int(node.index)]
+      if columns.shown.contains(committed) { drawCommit(at: x(committed) + columns.cell, from: y - 3) }
       y += Self.rowHeight
     }
-    drawCommit(row, columns, x, from: top + 22, to: y - 2)
     return y
   }
 
@@ -164,7 +177,7 @@ struct LogsLayout {
       Tag(.decoration, style: isDifferent ? "differs" : "same"), in: .lane)
     let value = sheet.data.rows[row].run.timeline.text(cell.value)
     let words = canvas.clipped(
-      value, among: sheet.data.rows[row].facts.longValues, size: Metrics.smallSize, width: rect.width - 3)
+      value, among: commands, size: Metrics.smallSize, width: rect.width - 3)
     let isTall = !value.isEmpty && words != "…"
     canvas.text(
       sheet.data.rows[row].facts.dialect.short(cell.term), size: Metrics.smallSize, weight: .semibold,
@@ -176,15 +189,10 @@ struct LogsLayout {
       at: Point(rect.center.x, rect.center.y + 11), anchor: .middle, Tag(.label))
   }
 
-  /// The line after the last entry that any node of the run knows to be committed.
-  private mutating func drawCommit(
-    _ row: Int, _ columns: Columns, _ x: (Int) -> Double, from top: Double, to bottom: Double
-  ) {
-    let committed = logs[row].committed
-    guard committed > 0, columns.shown.contains(committed) else { return }
-    let along = x(committed) + columns.cell
+  /// The line after the last entry that one node knows to be committed; it joins those of its neighbours.
+  private mutating func drawCommit(at along: Double, from top: Double) {
     canvas.stroke(
-      .line(Point(along, top), Point(along, bottom)), canvas.theme.yes, width: 2,
+      .line(Point(along, top), Point(along, top + Self.rowHeight)), canvas.theme.yes, width: 2,
       Tag(.connector, style: "commit index"),
       in: .front)
   }

@@ -54,10 +54,12 @@ struct QuorumTablesLayout {
       y = bottom + 30
     }
     y = page.drawLegend(QuorumLegend.entries(tables, theme), from: y - 16, on: &canvas)
-    let keys = zip(sheet.data.rows, tables).compactMap { row, table -> String? in
-      let key = (table.words.omissions + [table.key]).filter { !$0.isEmpty }
-      return key.isEmpty ? nil : "\(row.label): \(key.joined(separator: " "))"
-    }
+    let shared = Set(tables.map(\.key)).count == 1 && !tables[0].key.isEmpty ? [tables[0].key] : []
+    let keys =
+      zip(sheet.data.rows, tables).compactMap { row, table -> String? in
+        let key = (table.words.omissions + (shared.isEmpty ? [table.key] : [])).filter { !$0.isEmpty }
+        return key.isEmpty ? nil : "\(row.label): \(key.joined(separator: " "))"
+      } + shared
     y = page.drawSmallPrint(keys.joined(separator: " "), from: y + 2, on: &canvas)
     return sheet.finish(canvas, height: y + (keys.isEmpty ? 0 : 4), [])
   }

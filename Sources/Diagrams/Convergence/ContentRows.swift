@@ -42,6 +42,8 @@ struct ContentRows {
     var staysApart = false
     /// Whether a replica stays down, so that the others agree without it.
     var hasLastingFalls = false
+    /// Whether a band of what the others agree on lacks such a replica.
+    var agreeWithoutFallen = false
     var hasHints = false
     var hasDeliveries = false
     var hasMisses = false

@@ -13,7 +13,7 @@ enum ConvergenceLegend {
       + (drawn.named.contains(.absence) ? [] : [.absent])
     var entries = looks.filter(drawn.looks.contains).map { look in
       let tints = drawn.tints[look, default: []].filter { !theme.lostTints.contains($0) }.prefix(Theme.usualTints)
-      let isOfRunning = look == .same && drawn.endsApart != nil && drawn.hasLastingFalls
+      let isOfRunning = look == .same && (drawn.endsApart != nil && drawn.hasLastingFalls || drawn.agreeWithoutFallen)
       let words =
         isOfRunning ? "all that run agree" : look.words + (look == .apart && tints.count > 1 ? ", tinted by value" : "")
       return Page.LegendEntry(words: words, swatchWidth: 22) { canvas, point in

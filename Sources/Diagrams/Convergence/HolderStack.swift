@@ -12,11 +12,13 @@ struct HolderStack {
     let holders: [Int: Int]
   }
 
-  /// A value over columns that follow each other, in all of which the replicas agree, or in none.
+  /// A value over columns that follow each other, in all of which it has one look: what only replicas that stay down hold is absent.
   private struct Band {
     let number: Int
-    let isApart: Bool
+    let look: ContentLook
     var steps: [Rect]
+
+    var isApart: Bool { look == .apart }
 
     var outline: Path {
       let upper = steps.flatMap { [Point($0.minX, $0.minY), Point($0.maxX, $0.minY)] }
@@ -80,13 +82,14 @@ struct HolderStack {
         let step = Rect(
           minX: column.along.lowerBound, minY: y(below + count), maxX: column.along.upperBound, maxY: y(below))
         below += count
-        if let place = latest[number], bands[place].isApart == isApart, let last = bands[place].steps.last,
+        let look: ContentLook = isApart ? .apart : count < running ? .absent : .same
+        if let place = latest[number], bands[place].look == look, let last = bands[place].steps.last,
           abs(last.maxX - step.minX) < 0.01
         {
           bands[place].steps.append(step)
         } else {
           latest[number] = bands.count
-          bands.append(Band(number: number, isApart: isApart, steps: [step]))
+          bands.append(Band(number: number, look: look, steps: [step]))
         }
       }
     }
@@ -104,14 +107,17 @@ struct HolderStack {
     canvas.stroke(frame, theme.rule, width: 0.9, Tag(.strip, style: "border"), in: .lane)
     for band in bands {
       let (tint, value) = (tints[band.number] ?? theme.hair, row.value(band.number))
-      let (look, fill) = band.isApart ? (ContentLook.apart, tint) : (.same, theme.panel)
-      drawn.note(look, in: fill)
+      let (look, fill) = (band.look, band.isApart ? tint : band.look == .same ? theme.panel : theme.hair)
+      if look != .absent { drawn.note(look, in: fill) }
+      if look == .same, band.steps.contains(where: { $0.height < y(0) - y(total) - 0.01 }) {
+        drawn.agreeWithoutFallen = true
+      }
       if value.hasSiblings { drawn.looks.insert(.siblings) }
       canvas.fill(band.outline, fill, Tag(.strip, style: look.rawValue), in: .band, hint: value.words)
       if value.hasSiblings {
         canvas.add(.hatch(band.outline, theme.siblingsHatch), Tag(.strip, style: "siblings"), in: .band)
       }
-      if band.isApart { canvas.stroke(band.outline, theme.rule, width: 0.7, Tag(.strip, style: "border"), in: .lane) }
+      if look != .same { canvas.stroke(band.outline, theme.rule, width: 0.7, Tag(.strip, style: "border"), in: .lane) }
       label(band, on: fill, &drawn, on: &canvas)
     }
     for along in merges { canvas.drawMergedClock(at: Point(along, across.upperBound - 7), Tag(.strip, style: "clock")) }

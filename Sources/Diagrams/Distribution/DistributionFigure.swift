@@ -16,12 +16,12 @@ public enum DistributionFigure {
   ///
   /// Of the options only width, theme, headline and subtitle count.
   ///
-  /// - Throws: ``DiagramError`` when no row has a value or a bound, there are more than ``mostRows``, or the page is narrower than
+  /// - Throws: ``DiagramError`` when no run has a value or waits for one, there are more than ``mostRows``, or the page is narrower than
   ///   ``narrowest``.
   public static func scene(
     _ data: DistributionData, _ options: FigureOptions, _ measurer: any TextMeasurer
   ) throws(DiagramError) -> Scene {
-    guard data.rows.contains(where: { !$0.values.isEmpty || !$0.censored.isEmpty }) else {
+    guard data.rows.contains(where: { $0.runs > 0 }) else {
       throw .noValues(measure: data.measure)
     }
     guard data.rows.count <= mostRows else { throw .tooManyRows(data.rows.count, limit: mostRows) }

@@ -8,7 +8,7 @@ import Timelines
 extension DistributionLayout {
   /// How to read the marks.
   var key: String {
-    let heights = sharedHeight == nil && !axis.isOfShares ? ["The tallest bar fills its row."] : []
+    let heights = sharedHeight == nil && !axis.isOfShares && !axis.isEmpty ? ["The tallest bar fills its row."] : []
     return (ValuePlot.key(to: plots) + heights).joined(separator: " ")
   }
 

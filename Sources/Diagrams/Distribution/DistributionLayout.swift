@@ -69,7 +69,7 @@ struct DistributionLayout {
     let label = Metrics.parameterLeading * Double(labels[index].count)
     let height = max(Metrics.plotHeight(rows: axis.isOfShares ? .max : plots.count), label - ValuePlot.below)
     let baseline = top + 10 + plot.above + height
-    for tick in axis.ticks.all where axis.isLogarithmic || axis.unit == .time {
+    for tick in axis.ticks.all where !axis.isEmpty && (axis.isLogarithmic || axis.unit == .time) {
       canvas.stroke(
         .line(Point(tick.along, baseline - height), Point(tick.along, baseline)), theme.hair, width: 1, Tag(.grid),
         in: .ground)

@@ -26,9 +26,9 @@ struct ValueAxis {
   }
 
   let unit: DistributionData.Unit
-  /// Left and right end, in pixels.
   /// Whether no run has a place on it.
   let isEmpty: Bool
+  /// Left and right end, in pixels.
   let start: Double
   let end: Double
   private let scale: Scale
@@ -128,7 +128,7 @@ struct ValueAxis {
 
   private func edges(of value: Int64) -> (left: Double, right: Double) {
     let x = position(value)
-    if let singleBar { return (x - singleBar / 2, x + singleBar / 2) }
+    if let singleBar { return (max(x - singleBar / 2, start), x + singleBar / 2) }
     switch scale {
     case .linear(let low, let high, let bin):
       let width = (end - start) * Double(bin) / Double(high - low)

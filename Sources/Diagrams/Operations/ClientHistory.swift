@@ -25,7 +25,8 @@ struct ClientHistory {
     telling = OperationsTelling(
       isOne ? all : operations, linearization, facts, isPart: window != Instant.zero...facts.end)
     effects = linearization.effects(of: all)
-    obstacle = if case .impossible(let place, _) = linearization { all[place].number } else { nil }
+    obstacle =
+      if case .impossible(let place, _) = linearization { all[place].number } else { telling.unexplained?.number }
   }
 
   /// When its client has stopped waiting for it, with an answer or without.

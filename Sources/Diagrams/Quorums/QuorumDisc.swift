@@ -26,9 +26,7 @@ enum QuorumDisc: CaseIterable {
     }
     if node == words.refuser { return .refuser }
     if node == quorum.decider { return .coordinator }
-    if quorum.access?.holders.contains(node) ?? !quorum.late.contains(node), words.isDown(node, for: quorum) {
-      return .down
-    }
+    if quorum.access?.holders.contains(node) != false, words.isDown(node, for: quorum) { return .down }
     return (quorum.access?.holders ?? quorum.late).contains(node) ? .late : .outside
   }
 

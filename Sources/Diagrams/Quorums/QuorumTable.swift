@@ -63,7 +63,7 @@ struct QuorumTable {
     let notable = (threads + (involved.count <= 12 ? involved : [])).compactMap(nodes.firstIndex)
     heads = QuorumHeads(nodes.map { timeline.name($0) }, first: notable, gap: gap, mayTilt: !isNarrow, canvas)
     places = QuorumRows.arranged(
-      words.rows.count, keeping: words.pairPlaces + words.rowsAfterFaults,
+      words.rows.count, keeping: words.pairPlaces + words.readsApart + words.rowsAfterFaults,
       partners: words.isOfReadsAndWrites ? words.partners : [], most: QuorumsFigure.mostRows)
   }
 
@@ -179,6 +179,7 @@ struct QuorumTable {
         shared.isEmpty ? .semibold : .regular, shared.isEmpty && words.isBreach ? canvas.theme.fail : canvas.theme.muted
       )
     }
+    if words.isStale(row: row) { say("and is stale", .semibold, canvas.theme.fail) }
     if let concurrency = words.concurrency(ofRow: row) { say(concurrency, .regular, canvas.theme.muted) }
     return last.y
   }

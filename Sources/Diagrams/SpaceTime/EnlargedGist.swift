@@ -21,7 +21,8 @@ struct EnlargedGist {
       self = lesson
       return
     }
-    guard let weightiest = Passage.blockade(of: gist, in: plain.story) ?? ZoomWindow.passage(of: gist, in: plain),
+    let commit = Passage.blockade(of: gist, in: plain.story) ?? Passage.decisionAtCut(of: gist, in: plain.story)
+    guard let weightiest = commit ?? ZoomWindow.passage(of: gist, in: plain),
       let enlarged = Self(aroundCut: weightiest, in: plain) ?? Self(weightiest, of: gist, in: plain)
     else { return nil }
     self = enlarged
@@ -39,8 +40,10 @@ struct EnlargedGist {
     (self.overview, bystanders, zooms) = (overview, few.flatMap { $1.nodes.count > 1 ? $1 : nil }, [zoom])
   }
 
-  /// On the lanes that a passage has chosen itself.
-  private init?(only passage: Passage, in plain: Overview) {
+  /// On the lanes that a passage has chosen itself, and those of nodes that fall: a shared row would show them running.
+  private init?(only chosen: Passage, in plain: Overview) {
+    var passage = chosen
+    passage.absent.subtract(plain.story.facts.outages.map(\.node))
     guard plain.options.nodes.isEmpty, let (overview, row) = plain.untangled(for: passage),
       let zoom = overview.enlargement(of: passage)
     else { return nil }

@@ -10,6 +10,7 @@ import Timelines
 /// - every message that changes its receiver, is lost by chance, or is of no class that votes and entries have, but for signs of life;
 /// - the answers to a broadcast up to the one that brings something about, and all answers to a candidate that fails alone;
 /// - of a candidate that loses beside a rival only the votes that it counts, or else one answer;
+/// - of pre-votes that are asked for at once, only those of one node;
 /// - the requests of a candidate without a rival, a leader's first round, and the first that carries an entry;
 /// - the votes and acceptances that are lost while they are still needed, and all votes that die at a cut;
 /// - what a round of a transaction fails to bring to a participant;
@@ -72,6 +73,7 @@ struct Gist {
     for arrow in story.arrows.reversed() where kept.contains(arrow.message) {
       if let cause = links.causality.cause(of: arrow) { kept.insert(cause.message) }
     }
+    kept.subtract(links.rivalPreVotes.map(\.message))
     // Of a part of a run, what its edges cut off would be a fragment; but nothing else says what goes on at the ends of a window.
     let first = story.keepsEnds && story.from == story.seen.begin ? .zero : story.from
     let last = story.bounds.count == 1 || story.keepsEnds && story.to == story.seen.end ? .never : story.to
@@ -164,6 +166,26 @@ private struct Links {
     return Dictionary(grouping: votes, by: origin).values.filter { ballot in
       !ballot.contains { $0.isLostByChance || told.contains($0.start) || told.contains($0.end) }
     }.flatMap(\.self)
+  }
+
+  /// Where several ask at once whether they could win, the questions and answers of all but the next leader, or else the first; not
+  /// what a remark tells of. Everybody may say yes to each, so that together they are all to all, and decide nothing.
+  var rivalPreVotes: [Arrow] {
+    let starts = story.facts.preCandidacies.map { NodeStep(node: $0.node, at: $0.start) }.filter(contested.contains)
+    guard starts.count > 1 else { return [] }
+    let reach = story.typicalLatency * 2
+    func wins(_ step: NodeStep) -> Bool {
+      story.facts.leaderships.contains {
+        $0.node == step.node && (step.at...(step.at + reach * 4)).contains($0.stretch.from)
+      }
+    }
+    let spared = Set(
+      starts.filter { step in
+        let rivals = starts.filter { ((step.at - reach)...(step.at + reach)).contains($0.at) }
+        return (rivals.first(where: wins) ?? rivals.min { $0.at < $1.at }) != step
+      })
+    let told = Set(story.caption.callouts.map(\.at))
+    return story.arrows.filter { spared.contains(origin(of: $0)) && !told.contains($0.end) && !story.deposes($0) }
   }
 
   /// The round that does without a crashed node, and its first exchange after that. Of an empty round among up to six nodes all

@@ -14,11 +14,11 @@ struct LaneTitle {
   /// Who has which part shows in so many first messages of a run.
   private static let mostMessages = 5_000
 
-  /// By node: that it has no log, or else its group or its part.
+  /// By node: that it has no log or is the attacker, or else its group or its part.
   static func words(in timeline: Timeline, _ facts: RunFacts) -> [NodeID: String] {
-    LogEvidence(of: facts).missingLogs.reduce(into: groups(in: facts) ?? parts(in: timeline, facts.dialect)) {
-      $0[$1] = "no log"
-    }
+    var words = groups(in: facts) ?? parts(in: timeline, facts.dialect)
+    if let attacker = facts.attacker { words[attacker] = "attacker" }
+    return LogEvidence(of: facts).missingLogs.reduce(into: words) { $0[$1] = "no log" }
   }
 
   /// By node, where each is of one group and sentences name groups that stall; else nil.

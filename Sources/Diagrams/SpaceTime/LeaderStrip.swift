@@ -276,6 +276,20 @@ struct LeaderStrip {
     }
   }
 
+  /// What a dashed block means, where one is too narrow to say so; else nil.
+  func staleEntry(_ theme: Theme) -> Page.LegendEntry? {
+    let stale = placed.filter(\.block.isStale).map { time.unfolded(time.block($0.block.from, $0.block.to, below: 0)) }
+    guard stale.contains(where: { $0.width < Self.roomOfStale }) else { return nil }
+    return Page.LegendEntry(words: "a stale \(story.dialect.word(.leader))", swatchWidth: 24) { canvas, point in
+      let area = Path.roundedRect(Rect(center: point + Point(12, 0), width: 24, height: 13), radius: 2)
+      canvas.fill(area, theme.panel, Tag(.legend), in: .band)
+      canvas.stroke(area, theme.rule, width: 1, dash: [3, 2.5], Tag(.legend), in: .band)
+    }
+  }
+
+  /// In pixels: what its shortest word needs.
+  private static let roomOfStale = 34.0
+
   /// What its dots mean; nil without any on the page.
   func unprovenEntry(_ theme: Theme) -> Page.LegendEntry? {
     guard placed.contains(where: \.block.isUnproven) else { return nil }

@@ -28,7 +28,7 @@ extension MarkLayout {
           abs(axes.time.position($0.from) - axes.along(mark.point)) < 2 * mark.rect.width
         }
       // The cross of a crash would lie under it.
-      let crosses = (mark.kind == .commit ? lanes[mark.node]?.outages ?? [] : []).lazy.map {
+      let crosses = ([.commit, .decision, .note].contains(mark.kind) ? lanes[mark.node]?.outages ?? [] : []).lazy.map {
         axes.point($0.from, mark.node)
       }
       let hidesCrash = crosses.contains { ($0 - mark.point).length < 8 }

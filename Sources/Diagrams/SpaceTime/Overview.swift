@@ -59,7 +59,8 @@ struct Overview {
         && (prelude.map { callouts[index].at > $0 } ?? true)
     }
     .sorted { (story.weight(of: callouts[$1]), $0) < (story.weight(of: callouts[$0]), $1) }
-    let takeovers = story.caption.isAboutIncidents ? story.facts.leaderships.count - 1 : 0
+    let takeovers =
+      story.caption.isAboutIncidents || !story.facts.membershipChanges.isEmpty ? story.facts.leaderships.count - 1 : 0
     // Who annotates a run reads it closely.
     let kept = ranked.prefix(!story.facts.notes.isEmpty ? 8 : (2...3).contains(takeovers) ? 4 + takeovers : 5)
     return callouts.indices.filter { kept.contains($0) || callouts[$0].isAuthors }.map { callouts[$0] }
@@ -429,7 +430,7 @@ struct Overview {
     y = page.drawRemarks(remarks, of: story, from: y + 14, on: &canvas)
     var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend ?? [])
     legend += signs.legend(time, canvas.theme)
-    if let entry = strip.unprovenEntry(canvas.theme) { legend.append(entry) }
+    legend += [strip.staleEntry(canvas.theme), strip.unprovenEntry(canvas.theme)].compactMap(\.self)
     return page.drawLegend(legend + own.after + Legend.entry(ofIdleNodesIn: story), from: y + 10, on: &canvas)
   }
 }

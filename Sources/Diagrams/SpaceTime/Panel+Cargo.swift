@@ -23,7 +23,8 @@ extension Panel {
       return words.filter { $0 != arrow.type && $0 != arrow.short } + [story.dialect.short(arrow.term)]
     }
     // So it is with the numbers that go round a ring.
-    if style.labelsWithTerm, axes.orientation == .down, !arrow.isLost, !arrow.isDuplicate, arrow.term.isKnown,
+    if style.labelsWithTerm, axes.orientation == .down || story.passesNumbersOn, !arrow.isLost, !arrow.isDuplicate,
+      arrow.term.isKnown,
       story.isRing
     {
       return words.prefix(1) + [story.dialect.short(arrow.term)]

@@ -7,7 +7,8 @@ import Timelines
 
 extension Panel {
   /// The messages that a node received between its last change of term and its violation, and that could have brought it
-  /// there: answers, entries and lies, no honest requests. Of a snapshot, those that it miscounts.
+  /// there: answers, entries and lies, no honest requests. What a timer brings about comes of lies, or of what has not arrived.
+  /// Of a snapshot, those that it miscounts.
   static func causes(among arrows: [ArrowLayout], _ story: DrawnRun, _ lanes: [NodeID: Lane]) -> [ArrowLayout] {
     if let snapshot = SnapshotCut(in: story) {
       let miscounted = arrows.filter { snapshot.miscount(of: $0.arrow) != nil }
@@ -19,6 +20,8 @@ extension Panel {
       guard layout.reachesTarget, arrow.lie != nil || [.yes, .ok, .append].contains(arrow.messageClass),
         let own = violations[arrow.target], let next = own[own.partitioningIndex { $0.at >= arrow.end }...].first
       else { return false }
+      let step = (story.nodeEvents[arrow.target] ?? []).filter { $0.time == next.at }.map(\.kind)
+      if arrow.lie == nil, arrow.end < next.at, step.contains(.timer), step.contains(.decide) { return false }
       return arrow.end >= lanes[arrow.target]?.terms.last { $0.at < next.at }?.at ?? story.from
     }
   }

@@ -87,7 +87,8 @@ extension Panel {
   private func wordsWithHeal(_ fold: TimeMap.Fold) -> [String] {
     let heals = story.facts.cuts.map(\.stretch.to).filter { fold.from < $0 && $0 < fold.to && axes.time.isFolded($0) }
     guard fold.tear == .quiet, !heals.isEmpty else { return foldWords(fold) }
-    return ["the cut heals within these \(fold.to - fold.from)", "\(fold.to - fold.from): the cut heals"]
+    let (from, to) = axes.time.hidden(fold)
+    return ["the cut heals within these \(to - from)", "\(to - from): the cut heals"]
   }
 
   /// The words for repeated rounds, which say so where these stop well before the fold ends: that may be why somebody times out.

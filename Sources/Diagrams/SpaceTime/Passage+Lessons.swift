@@ -93,4 +93,19 @@ extension Passage {
     guard let end = arrows.map(\.end).max(), end > decided else { return nil }
     return Passage(window: ZoomWindow(from: start, to: end), arrows: arrows)
   }
+
+  /// The word of a manager that a cut keeps from participants, and the first exchange from which one of them has it all the same.
+  static func decisionAtCut(of gist: Gist, in story: DrawnRun) -> Passage? {
+    guard story.hasTwoPhases, let manager = story.facts.transaction?.manager,
+      let decided = story.facts.decided.first(where: { $0.node == manager })?.at
+    else { return nil }
+    let word = gist.arrows.filter { $0.departure == NodeStep(node: manager, at: decided) }
+    let unreached = word.filter { $0.fate == .lost(.partition) }.map(\.target)
+    guard let told = word.map(\.end).max(), !unreached.isEmpty else { return nil }
+    let news = gist.arrows.filter { unreached.contains($0.target) && $0.fate == .received && story.bringsAbout($0) }
+    let late = news.min { $0.end < $1.end }.map { [Causality(story).cause(of: $0), $0].compactMap(\.self) } ?? []
+    let arrows = word + late.filter { $0.start > decided }
+    return Passage(
+      window: ZoomWindow(from: decided, to: arrows.map(\.end).reduce(told, max)), arrows: arrows.inOrderOfSending)
+  }
 }

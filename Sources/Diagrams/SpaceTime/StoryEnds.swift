@@ -19,7 +19,8 @@ struct StoryEnds {
         let name = Wording.called(whole.timeline.name(lead.node))
         return "\(name) \(whole.dialect.words[.lead].one)\(term) from \(lead.stretch.from) on"
       }
-      let sent = Wording.count(whole.arrows.count { $0.start < story.from }, "message", digits: true)
+      let count = whole.arrows.count { $0.start < story.from }
+      let sent = count == 0 ? story.noMessages : Wording.count(count, "message", digits: true)
       let opening = "\(length): \(leads.isEmpty ? sent : leads.joined(separator: ", "))"
       let done = whole.caption.isAboutIncidents ? whole.commands { $0 < story.from } : 0
       let commands = done == 0 ? [] : [Wording.count(done, "command")]

@@ -192,7 +192,8 @@ extension TimeMap {
     var map = TimeMap(plan, pauses, scale: low, start: start)
     // A larger scale makes pauses longer and folds more of them: widen until the length is reached, then bisect.
     var high = low
-    for _ in 0..<40 where map.end - start < length {
+    // Hours of silence round a few milliseconds take many more steps.
+    for step in 0..<120 where map.end - start < length && (step < 40 || high < Self.largestWidening) {
       low = high
       high *= 1.3
       map = TimeMap(plan, pauses, scale: high, start: start)
@@ -207,6 +208,9 @@ extension TimeMap {
     }
     self = TimeMap(plan, pauses, scale: low, start: start)
   }
+
+  /// In pixels per microsecond: what does not fill its length at this scale has no length to speak of.
+  private static let largestWidening = 0.05
 
   private static func isTail(_ pause: Pause, _ plan: Plan) -> Bool {
     pause.to == plan.to && plan.anchors.last != plan.to

@@ -29,7 +29,7 @@ struct DistancePlot {
     var labels = PlotLabels(area: area.inset(by: 2))
     drawGrid(levels, area, on: &canvas)
     drawDots(area, &labels, on: &canvas)
-    if ground.takesARoundALink { drawLimit(area, &labels, on: &canvas) }
+    if let limit { drawLimit(limit, area, &labels, on: &canvas) }
     let source = ground.sources.count == 1 ? "the source" : "the nearest source"
     canvas.text(
       ground.hasAllLinks ? "links from \(source)" : "used links from \(source)", size: Metrics.smallSize,
@@ -100,21 +100,35 @@ struct DistancePlot {
     }
   }
 
-  /// A link a round, named where there is room: below the line, where no node can be, or else anywhere above.
-  private func drawLimit(_ area: Rect, _ labels: inout PlotLabels, on canvas: inout Canvas) {
-    let most = min(Double(farthest), data.lastPlace)
-    let line = [point(0, 0, in: area), point(most, most, in: area)]
+  /// How far along the axis a link takes at best, with words for that, the longest first. Without rounds it is the fastest of the steps from
+  /// one first hearing to the next.
+  private var limit: (pace: Double, wordings: [String])? {
+    if ground.takesARoundALink { return (1, ["at best: a link a round", "a link a round", "at best"]) }
+    guard !data.axis.isInRounds, !data.isOfSome, !data.hasMisled else { return nil }
+    let steps = zip(data.told, data.tellers).compactMap { hearer, teller in
+      teller.map { hearer.time - data.told[$0].time }
+    }
+    guard let least = steps.min(), least > .zero else { return nil }
+    return (Double(least.microseconds), ["fastest step: \(least)", "fastest step"])
+  }
+
+  /// The line, named where there is room: below it, where no node can be, or else anywhere above.
+  private func drawLimit(
+    _ limit: (pace: Double, wordings: [String]), _ area: Rect, _ labels: inout PlotLabels, on canvas: inout Canvas
+  ) {
+    let most = min(Double(farthest), (data.lastPlace - data.firstPlace) / limit.pace)
+    let line = [point(0, data.firstPlace, in: area), point(most, data.firstPlace + most * limit.pace, in: area)]
     canvas.stroke(.polyline(line), canvas.theme.rule, width: 1.3, dash: [4, 3], Tag(.lane, style: "limit"), in: .lane)
     labels.avoid(line)
-    let wordings = ["at best: a link a round", "a link a round", "at best"]
-    for words in wordings {
+    for (words, isBelow) in limit.wordings.prefix(2).map({ ($0, true) }) + limit.wordings.map({ ($0, false) }) {
       let width = Self.sample + canvas.width(words, size: Metrics.smallSize)
       let x = area.maxX - width / 2 - 3
       let begins = (x - width / 2 - line[0].x) / (line[1].x - line[0].x)
       let under = min(line[0].toward(line[1], by: min(max(begins, 0), 1)).y + 11, area.maxY - 9)
-      var places = [Point(x, under), Point(x, area.maxY - 9), Point(x, line[1].y - 10), Point(x, line[1].y - 20)]
-      if words != wordings[0] {
+      var places = [Point(x, under), Point(x, area.maxY - 9)]
+      if !isBelow {
         let heights = stride(from: area.minY + 9, to: area.maxY, by: 4)
+        places += [Point(x, line[1].y - 10), Point(x, line[1].y - 20)]
         places += heights.flatMap { [Point(area.minX + width / 2 + 3, $0), Point(x, $0)] }
       }
       guard let centre = labels.place(width: width, height: 11, at: places) else { continue }

@@ -3,7 +3,8 @@ import Scenes
 import Timelines
 
 /// A node in a tree or on a map: a disc shaded by when it heard, a diamond in a second hue where it heard another version,
-/// hollow and dashed where it heard nothing; a square if it crashed, and with a second ring if it lies.
+/// hollow and dashed where it heard nothing; a square if it crashed, with a second ring if it lies, and with a small diamond
+/// at its edge if it takes another version later.
 struct NodeDisc {
   let node: NodeID
   let centre: Point
@@ -14,6 +15,7 @@ struct NodeDisc {
   let hearer: SpreadData.Hearer?
   let isCrashed: Bool
   let isLiar: Bool
+  private let isRenumbered: Bool
   private let name: String
   private let hint: String
   private let lateness: Double
@@ -29,6 +31,7 @@ struct NodeDisc {
     name = data.timeline.name(node)
     isCrashed = data.crashed.contains(node)
     isLiar = data.liars.contains(node)
+    isRenumbered = data.renumbered.contains(node) && hearer?.isMisled == false
     lateness = hearer.map { data.lateness($0.time) } ?? 1
     let when = hearer.map { data.axis.isInRounds ? "round \(Int(data.axis.place($0.time)))" : "\($0.time)" }
     hint = "\(name), \(when ?? data.wordsForUnreached)"
@@ -43,12 +46,19 @@ struct NodeDisc {
 
   var isMisled: Bool { hearer?.isMisled == true }
   /// From its centre to the outermost of its ink.
-  var reach: Double { size + (isLiar ? 3 : 0.6) }
+  var reach: Double { size + (isRenumbered ? 5 : isLiar ? 3 : 0.6) }
 
   static func outline(_ centre: Point, _ size: Double, crashed: Bool = false, misled: Bool = false) -> Path {
     if crashed { return .roundedRect(Rect(center: centre, width: 1.84 * size, height: 1.84 * size), radius: size / 5) }
     guard misled else { return .circle(centre, radius: size) }
     return .polyline([Point(0, -1), Point(1, 0), Point(0, 1), Point(-1, 0)].map { centre + $0 * size }, closed: true)
+  }
+
+  /// The sign of a later lie, on the edge of a disc of that size.
+  static func drawBadge(at centre: Point, _ size: Double, _ tag: Tag, on canvas: inout Canvas) {
+    let (place, reach) = (centre + Point(-0.76, 0.76) * size, max(2.6, min(4.2, size / 2)))
+    canvas.fill(outline(place, reach + 1.4, misled: true), canvas.theme.paper, Tag(.halo), in: .mark)
+    canvas.fill(outline(place, reach, misled: true), canvas.theme.fail, tag, in: .mark)
   }
 
   /// Paper round it keeps lines that pass behind it off it.
@@ -72,6 +82,7 @@ struct NodeDisc {
       canvas.stroke(
         .circle(centre, radius: size + 2.4), theme.fail, width: 1.3, Tag(.pill, node: name, style: "lies"), in: .mark)
     }
+    if isRenumbered { Self.drawBadge(at: centre, size, Tag(.pill, node: name, style: "renumbered"), on: &canvas) }
     guard !words.isEmpty else { return }
     canvas.text(
       words, size: Metrics.smallSize, weight: lateness == 0 ? .semibold : .medium, color: fill.contrastingText,

@@ -19,6 +19,8 @@ struct SpreadData {
   let misled: [Misled]
   /// Both together, in order.
   let told: [Hearer]
+  /// Those that heard the truth first, and take a false version number later.
+  let renumbered: Set<NodeID>
   /// The nodes that told others another version.
   let liars: Set<NodeID>
   /// How many tellings of the item have a false version number and are in no column, since they were news to nobody.
@@ -80,6 +82,7 @@ struct SpreadData {
       row[Int(node.index)] = 0
     }
     self.hearers = hearers
+    renumbered = Set(seen.renumbered(in: seenSpread))
     misled = allMisled.filter { isShown[Int($0.node.index)] && axis.place($0.at) <= axis.high }
     let lies = misled.map(\.lie) + hearers.compactMap(\.message).filter { timeline.message($0).lie == .version }
     liars = Set((lies + Self.falsifications(of: spread, facts, within: axis)).map { timeline.message($0).source })

@@ -10,6 +10,14 @@ enum SpreadLegend {
       entries.append(
         entry("told another version", theme.fail, fill: theme.failFill) { NodeDisc.outline($0, 7, misled: true) })
     }
+    if data.told.contains(where: { data.renumbered.contains($0.node) && !$0.isMisled }) {
+      entries.append(
+        Page.LegendEntry(words: "takes another version later", swatchWidth: 14) { canvas, point in
+          let centre = point + Point(8, 0)
+          canvas.stroke(.circle(centre, radius: 6), theme.append, width: 1.3, Tag(.legend), in: .mark)
+          NodeDisc.drawBadge(at: centre, 6, Tag(.legend), on: &canvas)
+        })
+    }
     if data.nodes.contains(where: data.liars.contains) {
       entries.append(
         entry("tells others another version", theme.fail) { centre in
@@ -25,6 +33,20 @@ enum SpreadLegend {
         ) { NodeDisc.outline($0, 6, crashed: true) })
     }
     return entries
+  }
+
+  /// The scale of the shades, for discs that are too small for numbers.
+  static func shades(_ data: SpreadData, _ theme: Theme) -> Page.LegendEntry {
+    let (first, last) = (data.told.first?.time ?? .zero, data.told.last?.time ?? .zero)
+    let span =
+      data.axis.isInRounds ? "round \(data.number(of: first)) to \(data.number(of: last))" : "\(first) to \(last)"
+    return Page.LegendEntry(words: "first hearing, \(span)", swatchWidth: 43) { canvas, point in
+      for step in 0..<5 {
+        let disc = Path.circle(point + Point(3.5 + 9 * Double(step), 0), radius: 3.6)
+        canvas.fill(disc, theme.ramp(Double(step) / 4), Tag(.legend), in: .mark)
+        canvas.stroke(disc, theme.append, width: 0.8, Tag(.legend), in: .mark)
+      }
+    }
   }
 
   static func arrow(_ words: String, _ color: Color, width: Double = 1.6, dash: [Double] = []) -> Page.LegendEntry {

@@ -243,8 +243,8 @@ struct SpreadMap {
   }
 
   func legend(_ theme: Theme) -> [Page.LegendEntry] {
-    let when = data.axis.isInRounds ? "round" : hasNumbers ? "time in \(data.numberUnit.word)" : "time"
-    var entries = [Page.LegendEntry.note("\(hasNumbers ? "number and shade" : "shade"): \(when) of first hearing")]
+    let when = data.axis.isInRounds ? "round" : "time in \(data.numberUnit.word)"
+    var entries = [hasNumbers ? .note("number and shade: \(when) of first hearing") : SpreadLegend.shades(data, theme)]
     if tellings.contains(where: { !$0.hearer.isMisled }) {
       entries.append(SpreadLegend.arrow("who told it", theme.append))
     }

@@ -90,7 +90,10 @@ package struct BlockTree: Hashable, Sendable {
     }
     let running = zip(chains, isDown).filter { !$1 }.map(\.0)
     countsRunningOnly = !running.isEmpty && running.count < chains.count
-    judge(chains, voters: countsRunningOnly ? running : chains)
+    // A node that is down keeps no fork open with a chain that the others have outgrown.
+    let longest = running.map(\.count).max() ?? 0
+    let alive = zip(chains, isDown).filter { !$1 || $0.count >= longest }.map(\.0)
+    judge(alive, voters: countsRunningOnly ? running : chains)
   }
 
   /// By the chains that the nodes hold in the end.
@@ -153,9 +156,7 @@ package struct Attacker: Hashable, Fact {
   package let isSelfish: Bool
 
   package init?(in tree: BlockTree, of facts: RunFacts) {
-    guard let name = facts.header.settings.first(where: { $0.key == "attacker" })?.value,
-      let node = facts.timeline.node(named: name)
-    else { return nil }
+    guard let node = facts.attacker else { return nil }
     self.node = node
     found = tree.blocks.count { $0.miner == node }
     kept = tree.blocks.count { $0.miner == node && $0.fate == .kept }
@@ -180,4 +181,9 @@ extension RunFacts {
     let tree = BlockTree(of: timeline, until: end)
     return tree.blocks.isEmpty ? nil : tree
   }
+}
+
+extension RunFacts {
+  /// The node that the settings have keep its blocks back.
+  package var attacker: NodeID? { header.setting("attacker").flatMap { timeline.node(named: $0) } }
 }

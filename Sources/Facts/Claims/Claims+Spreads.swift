@@ -95,6 +95,10 @@ extension SpreadFacts: Claimable {
         ])
     ]
     claims += (misled + misnumbered).claims
+    if !renumbered.isEmpty {
+      claims.append(
+        Claim("take a false number", [.init("item", .text(spread.what)), .init("nodes", .nodes(renumbered))]))
+    }
     if let barrier { claims += barrier.cut.claims }
     return claims
   }

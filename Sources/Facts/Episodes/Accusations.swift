@@ -86,12 +86,15 @@ extension RunFacts {
 extension RunFacts {
   /// What all honest nodes have decided alike, whatever the liars told them; nil when some have not decided.
   package var agreedByTheHonest: Spread? {
-    let liars = liars.map(\.node)
-    let honest = nodeIDs.filter { !liars.contains($0) }
-    let decisions = decisions.filter { !$0.nodes.allSatisfy(liars.contains) }
+    let (honest, decisions) = (nodeIDs.filter(isHonest), honestDecisions)
     guard decisions.count == 1, honest.count > 1, honest.allSatisfy(decisions[0].nodes.contains) else { return nil }
     return decisions[0]
   }
+
+  /// Those that a node makes which never lies: nothing is promised of what a liar decides.
+  package var honestDecisions: [Spread] { decisions.filter { $0.nodes.contains(where: isHonest) } }
+
+  package func isHonest(_ node: NodeID) -> Bool { !liars.contains { $0.node == node } }
 
   /// The entry beside which nobody has committed any other. O(events).
   package var onlyCommitment: Commitment? {

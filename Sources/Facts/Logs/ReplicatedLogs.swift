@@ -88,11 +88,13 @@ public struct ReplicatedLogs: Hashable, Sendable {
   /// Whether any entry says what it is for; a log may hold terms alone.
   public var hasCommands: Bool { logs.contains { $0.contains { $0.map { $0.value != .empty } ?? false } } }
 
-  /// A node that knows the most entries to be committed, the reference if it is one; nil when nobody knows of any.
+  /// A node that knows the most entries to be committed, the reference if it is one, else if possible one that still holds them;
+  /// nil when nobody knows of any.
   public var committer: NodeID? {
     guard committed > 0 else { return nil }
     if commits[Int(reference.index)] == committed { return reference }
-    return commits.firstIndex(of: committed).map { NodeID($0) }
+    let holder = commits.indices.first { commits[$0] == committed && logs[$0].count >= committed }
+    return (holder ?? commits.firstIndex(of: committed)).map { NodeID($0) }
   }
 
   /// Indices that are committed on some node and that the reference lacks or holds otherwise: a broken rule, if the
@@ -101,7 +103,9 @@ public struct ReplicatedLogs: Hashable, Sendable {
     guard let committer else { return RangeSet() }
     guard committer != reference else { return contradictedCommits }
     let difference = difference(of: reference, from: committer)
-    return difference.conflicting.union(difference.missing).intersection(RangeSet(1..<committed + 1))
+    // What a committer without a disk has forgotten is no evidence against the reference.
+    let known = min(committed, logs[Int(committer.index)].count)
+    return difference.conflicting.union(difference.missing).intersection(RangeSet(1..<known + 1))
   }
 
   /// Where some node has committed another command than the reference holds. Of slots, only the highest is known to be committed.

@@ -42,7 +42,7 @@ public struct Measure: Sendable {
   public var mayBeCutShort: Bool { openEnd != nil }
 
   /// Whether the run has a value, and that is only a lower bound.
-  public func isCutShort(in facts: RunFacts) -> Bool { openEnd?.measure.value(facts) == 1 && value(facts) != nil }
+  public func isCutShort(in facts: RunFacts) -> Bool { openEnd?.measure.value(facts) ?? 0 > 0 && value(facts) != nil }
 
   func cutShort(by end: OpenEnd) -> Measure {
     var measure = self

@@ -4,20 +4,25 @@ import Timelines
 // Measures of what clients were told and of what nodes agree on.
 
 extension MeasureCatalog {
+  static let undoneRequests = Measure.counting(
+    "undone-requests", "requests that a node has taken up, and that are not done by the end"
+  ) { $0.requests.count { !$0.succeeded } }.about(.clients)
+
   static let agreement: [Measure] = [
     .counting("acknowledged", "requests of clients that were answered as done") {
       $0.requests.count(where: \.succeeded)
     }.about(.clients),
-    .counting("undone-requests", "requests that a node has taken up, and that are not done by the end") {
-      $0.requests.count { !$0.succeeded }
-    }.about(.clients),
-    .timing("time-to-answer", "the longest from a request's reaching a node to its being done, if all are") { facts in
-      guard facts.requests.allSatisfy(\.succeeded) else { return nil }
-      return facts.requests.compactMap { request in
-        request.answered.map { ($0.at - max(request.arrival, facts.zero)).microseconds }
+    undoneRequests,
+    .timing("time-to-answer", "the longest from a request's reaching a node to its being done, or to the end") {
+      facts in
+      // A request that is refused is not waited for.
+      if facts.requests.contains(where: \.isRefused) { return nil }
+      return facts.requests.map { request in
+        let done = request.succeeded ? request.answered?.at : nil
+        return ((done ?? facts.header.end) - max(request.arrival, facts.zero)).microseconds
       }
       .max()
-    }.about(.clients),
+    }.about(.clients).cutShort(by: .undone),
     .timing(
       "longest-without-service", "the longest that steady clients ask and nothing succeeds, once there is a fault"
     ) {
@@ -26,14 +31,16 @@ extension MeasureCatalog {
     .counting("stale-reads", "reads that miss a write which was acknowledged before they began") {
       $0.dialect.capabilities.has(.registers) ? $0.staleReads.count : nil
     }.about(.registers),
-    .counting("decisions", "different values that nodes decided") { $0.decisions.count }.about(.decisions),
+    .counting("decisions", "different values that honest nodes decided") { $0.honestDecisions.count }.about(.decisions),
     .counting("nodes-that-decide", "nodes that decided anything") { Set($0.decided.map(\.node)).count }.about(
       .decisions),
-    .waiting("time-to-decide", "when the last node decides, if all do that have to") { facts in
+    .waiting("time-to-decide", "when the last honest node decides, if all do that have to") { facts in
       let times = Dictionary(facts.decided.map { ($0.node, $0.at) }, uniquingKeysWith: min)
       // Termination is promised to correct nodes only.
       let down = facts.nodesDownAtEnd
-      let awaited = facts.deciders.filter { times[$0] != nil || !down.contains($0) }.map { times[$0] }
+      let awaited = facts.deciders.filter(facts.isHonest).filter { times[$0] != nil || !down.contains($0) }.map {
+        times[$0]
+      }
       return awaited.contains(nil) ? nil : awaited.compactMap(\.self).max().flatMap(facts.sinceZero)
     }.about(.decisions),
     .counting("detections", "nodes that hold another to be faulty, each counted once for each suspect") {

@@ -20,7 +20,7 @@ extension MeasureCatalog {
     .counting("coverage", "nodes that hear of the first item of news") {
       $0.replication == nil ? $0.spreads.first?.nodes.count : nil
     }.about(.news).cutShort(by: .stillSpreading),
-    .timing("last-node", "how long the first item of news takes to the last node, if all hear") { facts in
+    .waiting("last-node", "how long the first item of news takes to the last node, if all hear") { facts in
       guard let spread = facts.spreads.first, spread.nodes.count == facts.nodes.count, facts.replication == nil
       else { return nil }
       return facts.sinceZero(spread.stretch.to) - facts.sinceZero(spread.stretch.from)

@@ -24,14 +24,16 @@ extension MeasureCatalog {
       let rows = rows(name).filter { $0.count > 0 }
       return Set(rows.map(\.median)).count > 1 || Set(rows.map(\.aboveZero)).count > 1
     }
-    let isAlwaysLed = rows("time-without-leader").allSatisfy { $0.aboveZero == 0 }
+    let neverMissed = ["time-without-leader", "longest-stall"].filter { rows($0).allSatisfy { $0.aboveZero == 0 } }
     // A store with quorums is there to serve its clients while copies differ.
     let hasQuorums = hasValues("stale-reads") && !hasValues("lost-writes")
-    let idle = (isAlwaysLed ? ["time-without-leader"] : []) + (hasQuorums ? ["time-apart"] : [])
+    let idle = neverMissed + (hasQuorums ? ["time-apart"] : [])
     let own = usual.first { hasValues($0) && !idle.contains($0) }
     // Where many runs leave requests undone, the others are the lucky ones; and what a node answers by itself takes no time.
     let answers = rows("time-to-answer")
-    let isTimed = answers.allSatisfy { 10 * $0.missing <= $0.count } && answers.contains { $0.aboveZero > 0 }
+    let isTimed =
+      answers.allSatisfy { 10 * $0.missing <= $0.count } && answers.contains { $0.aboveZero > 0 }
+      && rows("undone-requests").allSatisfy { 11 * $0.aboveZero <= $0.count }
     let ofClients = isTimed ? "time-to-answer" : ["undone-requests"].first(where: differs)
     // What steady clients see has no cold start in it, and is the same thing in every protocol.
     let service = rows("longest-without-service")

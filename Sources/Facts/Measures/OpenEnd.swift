@@ -17,13 +17,16 @@ package enum OpenEnd: Sendable {
   case stillDown
   /// In a time in which no write can commit.
   case stillWithoutWrites
+  /// Before some request is done.
+  case undone
 
-  /// Those of the measures that every run of a sweep yields.
+  /// Those that have columns for this purpose alone among the measures that every run of a sweep yields.
   static let ofSweeps: [OpenEnd] = [.unfinished, .stillSpreading, .unserved, .stillLeaderless]
 
-  /// 1 for a run that ends so, else 0: a row of a sweep has it beside what it may cut short.
+  /// Above 0 for a run that ends so, else 0: a row of a sweep has it beside what it may cut short.
   package var measure: Measure {
     switch self {
+    case .undone: MeasureCatalog.undoneRequests
     case .unfinished:
       .counting("unfinished", "1 if the run ends in its longest time without a leader, or with replicas apart") {
         $0.isUnfinished ? 1 : 0

@@ -39,6 +39,8 @@ struct QuorumTracker {
   /// What each node has said itself. Only looked up.
   private var spoken: Set<Word> = []
   private var highestCommit = 0
+  /// By index: what was first committed there. Only looked up.
+  private var committed: [Int: LabelID] = [:]
   /// By node, where it has said who votes. Only looked up.
   private var voters: [NodeID: [[NodeID]]] = [:]
   /// By manager: who has told it to be prepared. Only looked up.
@@ -142,9 +144,15 @@ struct QuorumTracker {
 
   private mutating func absorbCommit(_ event: Event) {
     let entry = timeline.entries[event.entry]
-    defer { highestCommit = max(highestCommit, entry.index) }
+    let isOldNews = entry.index <= highestCommit && committed[entry.index] ?? entry.value == entry.value
+    defer {
+      highestCommit = max(highestCommit, entry.index)
+      committed[entry.index] = committed[entry.index] ?? entry.value
+    }
     guard let (role, term) = roles[Int(event.node.index)], role == .leader, term.isKnown else { return }
     let heard = oks.heard(by: event.node, term: term, index: entry.index, value: entry.value)
+    // A new leader may take over how far the log is committed, and counts nobody for that.
+    if isOldNews, heard.isEmpty, !isImported, timeline.nodes.count > 1 { return }
     let before = capabilities.settlesSingly ? 0 : max(0, entry.index - highestCommit - 1)
     add(.commit, event, term, heard) { quorum in
       quorum.value = entry.value

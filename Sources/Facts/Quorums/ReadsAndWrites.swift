@@ -12,7 +12,9 @@ package struct ReadsAndWrites: Sendable {
 
   /// In the order of the reads; a read that follows no write has none.
   package let meetings: [Meeting]
-  /// The first of those that share least.
+  /// How many reads there are, with or without a write before them.
+  package let reads: Int
+  /// The first of those that share least; a stale one, if there is such among them.
   package let closest: Meeting?
   private let instants: (write: Instant, read: Instant)?
 
@@ -20,7 +22,9 @@ package struct ReadsAndWrites: Sendable {
   package var apart: Int { meetings.count(where: \.shared.isEmpty) }
 
   /// Nil where none of `quorums`, which are in order of time, is of a read or a write. O(n log n).
-  package init?(_ quorums: [Quorum]) {
+  ///
+  /// - Parameter stale: the places of the reads that miss a write.
+  package init?(_ quorums: [Quorum], stale: Set<Int> = []) {
     guard quorums.contains(where: { $0.access != nil }) else { return nil }
     var writes: [LabelID: [Int]] = [:]
     var meetings: [Meeting] = []
@@ -36,7 +40,9 @@ package struct ReadsAndWrites: Sendable {
       }
     }
     self.meetings = meetings
-    closest = meetings.min { $0.shared.count < $1.shared.count }
+    reads = quorums.count { $0.access != nil && $0.kind != .write }
+    func rank(_ meeting: Meeting) -> (Int, Int) { (meeting.shared.count, stale.contains(meeting.read) ? 0 : 1) }
+    closest = meetings.min { rank($0) < rank($1) }
     instants = closest.map { (quorums[$0.write].at, quorums[$0.read].at) }
   }
 }
@@ -52,5 +58,22 @@ extension ReadsAndWrites: Claimable {
           .init("shared", .nodes(closest?.shared ?? [])),
         ])
     ]
+  }
+}
+
+extension RunFacts {
+  /// The places among `quorums` of the ``staleReads``.
+  package func stale(among quorums: [Quorum]) -> Set<Int> {
+    guard quorums.contains(where: { $0.access != nil }) else { return [] }
+    let numbers = Set(staleReads.map(\.read.number))
+    let reads = Dictionary(grouping: requests.filter { numbers.contains($0.number) }, by: \.answered?.at)
+    return Set(
+      quorums.indices.filter { place in
+        let quorum = quorums[place]
+        return quorum.kind == .read
+          && reads[quorum.at]?.contains {
+            $0.answered?.node == quorum.decider && $0.key ?? .empty == quorum.access?.key
+          } == true
+      })
   }
 }

@@ -1,4 +1,4 @@
-import Timelines
+package import Timelines
 
 /// What one exchange sent, by what it was for, and what sending every record instead would have taken.
 package struct Bill: Hashable, Sendable {
@@ -48,8 +48,8 @@ package struct Bill: Hashable, Sendable {
   }
 
   private mutating func weighEverything(_ exchange: Exchange, _ facts: RunFacts) {
-    let (timeline, flow) = (facts.timeline, facts.header.setting("flow"))
-    let senders = (flow == "pull" ? [] : [exchange.initiator]) + (flow == "push" ? [] : [exchange.peer])
+    let timeline = facts.timeline
+    let senders = facts.onlySender(in: exchange).map { [$0] } ?? [exchange.initiator, exchange.peer]
     var held = senders.map { _ in [LabelID: Int]() }
     var smallest: Int?
     let placement = Placement(timeline)
@@ -102,5 +102,12 @@ extension RunFacts {
     let digits = key.dropFirst()
     return key.first == "k" && digits.count == String(preloadedKeys).count && digits.allSatisfy(\.isNumber)
       && Int(digits).map { 0 < $0 && $0 <= preloadedKeys } ?? false
+  }
+}
+
+extension RunFacts {
+  /// The one of the two that may send records; nil where both may.
+  package func onlySender(in exchange: Exchange) -> NodeID? {
+    header.setting("flow").flatMap { ["push": exchange.initiator, "pull": exchange.peer][$0] }
   }
 }

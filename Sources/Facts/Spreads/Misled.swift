@@ -65,6 +65,15 @@ extension RunFacts {
     }
   }
 
+  /// Who first heard the item of `spread` under its true number, and later takes a false one; in node order. O(events).
+  package func renumbered(in spread: Spread) -> [NodeID] {
+    guard !misnumberedTellings(of: spread).isEmpty else { return [] }
+    let learned = timeline.events.filter { $0.kind == .learn && $0.label == spread.what && $0.time <= end }
+    return Dictionary(grouping: learned, by: \.node).filter { _, own in
+      own[0].number == spread.version && own.contains { $0.number != spread.version }
+    }.keys.sorted()
+  }
+
   /// The item of which `spread` is another version; itself where no lie began it.
   package func original(of spread: Spread) -> Spread {
     let truth = falsification(of: spread).flatMap { self.truth(behind: $0, spread) }

@@ -13,6 +13,8 @@ package struct SpreadFacts: Hashable, Sendable {
   package let liars: [NodeID]
   /// Of those that it has reached: who first heard it under a false number.
   package let misnumbered: [Misled]
+  /// Who first heard it under the true number, and takes a false one later.
+  package let renumbered: [NodeID]
   /// Whether it is a key of a store: who has heard of it may hold any value, and only the messages that changed one are known to carry it.
   package let isKey: Bool
   /// Whether the run is seen from its start on: otherwise messages before that count, too.
@@ -39,6 +41,7 @@ package struct SpreadFacts: Hashable, Sendable {
     sources = spread.sources
     misled = facts.misled(about: spread)
     misnumbered = facts.misnumbered(in: spread)
+    renumbered = facts.renumbered(in: spread)
     liars = (misled + misnumbered).reduce(into: []) { liars, one in
       let liar = facts.message(one.lie).source
       if !liars.contains(liar) { liars.append(liar) }

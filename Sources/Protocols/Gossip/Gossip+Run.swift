@@ -112,8 +112,9 @@ extension Gossip {
       GossipRemembering(nodeCount: plan.nodes.count, source: source),
     ]
     for directive in plan.directives { simulation.schedule(directive) }
-    if settings.rules.isEndless {
-      // As in rounds: once all know there is nothing more to learn.
+    let forgets = plan.directives.contains { if case .wipe = $0.action { true } else { false } }
+    if settings.rules.isEndless, !forgets {
+      // As in rounds: once all know there is nothing more to learn. Who forgets learns twice, and would count for two.
       let all = Happening(.learn, occurrence: plan.nodes.count)
       simulation.schedule(Directive(.when(all, after: settings.period), .stop))
     }

@@ -80,7 +80,7 @@ principles:
   victory: The number of a view names its primary; a quorum has to ask for that view.
   equivocation: With at most f liars, only one of the two can get a quorum of prepares.
   steps:
-    asks-for-view: "A backup need not tell a silent primary from a lying one: it just times out."
+    asks-for-view: "A replica need not tell a silent primary from a lying one: it just times out."
     gives-up: Who does not see a view begin in time goes on to the next.
     asks-in-vain: One node alone cannot depose a primary, or a liar could.
   counts:

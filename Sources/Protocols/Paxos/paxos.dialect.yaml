@@ -24,19 +24,19 @@ machine:
       enters: [{role: candidate}]
     - state: proposing
       look: ruling
-      enters: [{role: leader, reason: majority, cause: promises of a majority}, {role: leader}]
+      enters: [{role: leader, reason: majority, cause: promises of a quorum}, {role: leader}]
     - state: decided
       look: done
       enters:
         - {event: decide, been: decided, stays: true}
-        - {event: decide, from: proposing, cause: a majority accepts}
+        - {event: decide, from: proposing, cause: a quorum accepts}
         - {event: decide, cause: hears the decision}
         - {role: [follower, pre-candidate, member], reason: decided, stays: true}
         - {role: [follower, pre-candidate, member]}
   ways:
     - {from: idle, to: preparing, cause: a client asks}
-    - {from: preparing, to: proposing, cause: promises of a majority}
-    - {from: proposing, to: decided, cause: a majority accepts}
+    - {from: preparing, to: proposing, cause: promises of a quorum}
+    - {from: proposing, to: decided, cause: a quorum accepts}
     - {from: preparing, to: idle, cause: higher ballot}
     - {from: proposing, to: idle, cause: higher ballot}
     - {from: idle, to: decided, cause: hears the decision}

@@ -23,10 +23,10 @@ machine:
         - {event: learn, from: in conflict, stays: true}
         - {event: note, from: in conflict, stays: true}
         - {event: learn, conflict: true, cause: hears of concurrent writes}
-        - {event: note, conflict: true, cause: finds concurrent writes}
+        - {event: note, conflict: true, cause: keeps concurrent writes}
   ways:
     - {from: as at first, to: updated, cause: hears a record}
-    - {from: updated, to: in conflict, cause: finds concurrent writes}
+    - {from: updated, to: in conflict, cause: keeps concurrent writes}
     - {from: in conflict, to: updated, cause: a later write settles it}
 # All but `linearizable`: it promises that replicas converge, and no more.
 rules:

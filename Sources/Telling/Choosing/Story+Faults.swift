@@ -97,6 +97,7 @@ extension Story {
     let recovering = drafts.flatMap { ($0.sentence as? BackButRecovering)?.recoveries ?? [] }
     let worst =
       facts.weakness?.stretches.max { $0.length < $1.length } ?? (lostMajority() as? MajorityLost)?.standstill.stretch
+      ?? (facts.supermajority == nil ? nil : facts.downtime?.max { $0.length < $1.length })
     let told = toldOutages
     for (index, outage) in told.enumerated() {
       let weight = Weight.outage(index, ofLeader: outage.ledTerm != nil)

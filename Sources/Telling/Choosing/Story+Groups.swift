@@ -24,7 +24,13 @@ extension Story {
     let isProlonged =
       worst.cut?.stretch.to ?? .never < half
       && facts.faults.contains { worst.at < $0.from && $0.from < half }
-    return isGrave ? GroupsStall(blow: worst, namesCause: !isProlonged) : earlierStalls
+    let own = [worst.outage?.stretch, worst.cut?.stretch]
+    let awaitsOther = facts.faults.contains {
+      !own.contains($0) && !$0.isOpen && $0.from < half && half < $0.to && $0.to <= worst.at + worst.longest
+    }
+    let hasCause = own.contains { $0 != nil }
+    return isGrave
+      ? GroupsStall(blow: worst, namesCause: !isProlonged, awaitsOtherFault: awaitsOther && hasCause) : earlierStalls
   }
 
   /// Those that reach farthest into a window.
@@ -47,7 +53,9 @@ extension Story {
     return blows.enumerated().flatMap { index, blow -> [Draft] in
       let stall = Draft(GroupsStall(blow: blow), at: blow.at, Weight.stall(index))
       let recoveries = Self.together(blow.stalls.filter { $0.after != nil }, reigns).map { ended in
-        Draft(GroupsRecover(stalls: ended), at: ended.map(\.stretch.to).max() ?? blow.at, Weight.stall(index) - 1)
+        Draft(
+          GroupsRecover(stalls: ended), at: ended.map(\.stretch.to).max() ?? blow.at,
+          node: Set(ended.map(\.after)).count == 1 ? ended[0].after : nil, Weight.stall(index) - 1)
       }
       return blow.stalls.count == 1 && !recoveries.isEmpty ? recoveries : [stall] + recoveries
     }

@@ -51,9 +51,13 @@ extension Story {
 
   func remark(onGivingUp leadership: Leadership) -> Draft {
     let cut = episodes.cut(ending: leadership)
+    let change = facts.membershipChanges.last {
+      $0.at <= leadership.stretch.to && ($0.left + $0.joined).contains(leadership.node)
+    }
+    let removal = !facts.isImported && change?.left.contains(leadership.node) == true ? change : nil
     return Draft(
-      GivesUp(leadership: leadership, cut: cut), at: leadership.stretch.to, node: leadership.node,
-      Weight.givesUp(isCutOff: cut != nil))
+      GivesUp(leadership: leadership, cut: cut, removal: removal), at: leadership.stretch.to, node: leadership.node,
+      removal == nil ? Weight.givesUp(isCutOff: cut != nil) : Weight.members(1))
   }
 
   /// Those who ask before they stand, and do not stand, behind a cut.

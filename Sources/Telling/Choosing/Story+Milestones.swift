@@ -50,9 +50,10 @@ extension Story {
     facts.shown == nil || isShown(milestone.peer) && facts.nodes(inClocksOf: milestone.text).allSatisfy(isShown)
   }
 
-  /// Whether faults stop the writes of steady clients: beside that, how their reads are served is a detail.
+  /// Whether faults stop the writes of steady clients, or several befall groups: beside that, how requests are served is a detail.
   private var areStepsRoutine: Bool {
     facts.servesThroughFaults && facts.dialect.capabilities.hasVotes && facts.unwritable.contains { !$0.isStartUp }
+      || facts.hasGroups && facts.faults.count > 1
   }
 
   private var isCalm: Bool { facts.outages.isEmpty && facts.cuts.isEmpty && facts.leaderships.count < 2 }

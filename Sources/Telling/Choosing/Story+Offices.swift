@@ -63,7 +63,9 @@ extension Story {
       guard let fall, let next = fall.next else { return empty }
       let again = facts.leaderships.first { $0.node == fall.outage.node && $0.stretch.from > next.stretch.from }
       // Who led in between is told where the next leader keeps the lead until then.
-      if let again, next.node != again.node, again.stretch.from <= next.stretch.to {
+      if let again, next.node != again.node, again.stretch.from <= next.stretch.to, !next.stretch.isOpen,
+        again.term >= next.term
+      {
         return OfficeReclaimed(fall: fall, again: again)
       }
       // The first to claim the office has not succeeded where a rival comes and outlasts it.
@@ -82,7 +84,9 @@ extension Story {
       && episodes.commands.count == facts.commitments.count
     if first.stretch.isFromStart, areAllKnown, let committed = replication() { return committed }
     if let new = facts.leaderships.first(where: { !$0.stretch.isFromStart }) {
-      return OfficeTaken(leadership: new, highest: HighestTerm(new.term, in: facts))
+      // A number that only counts the leads has beaten no other.
+      let hasRivals = facts.timeline.messages.contains { $0.term.isKnown && $0.term > Term(0) && $0.term < new.term }
+      return OfficeTaken(leadership: new, highest: hasRivals ? HighestTerm(new.term, in: facts) : nil)
     }
     // One that is paused holds itself to be in office, too.
     let awake = facts.leaderships.filter { lead in !facts.outages.contains { $0.node == lead.node } }

@@ -38,7 +38,9 @@ extension Story {
     }
     if let reunion { return SidesReunite(reunion: reunion, conflict: openConflict(after: reunion, store)) }
     if last.stretch.isOpen { return nil }
-    if let exchange = store.busiestTreeExchange, exchange.isComplete { return HashesFind(exchange: exchange) }
+    if let exchange = store.busiestTreeExchange, exchange.isComplete {
+      return HashesFind(exchange: exchange, isOneWay: facts.onlySender(in: exchange) != nil)
+    }
     return milestone() ?? AgreeWithin(divergences: store.divergences)
   }
 

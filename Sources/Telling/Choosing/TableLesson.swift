@@ -87,15 +87,25 @@ enum TableLesson {
       return MediansSpan(rows: rows)
     }
     guard areClose(rows, at: 500, percent: 10) else {
-      return isBelow(low.statistics, high.statistics) ? MediansApart(least: low, most: high) : MediansSpan(rows: rows)
+      guard isBelow(low.statistics, high.statistics) else { return MediansSpan(rows: rows) }
+      let isTied = rows.count { $0.statistics.median == low.statistics.median } > 1
+      return MediansApart(least: low, most: high, isLeastShared: isTied)
     }
-    if areClose(rows, at: 950, percent: 25) { return HardlyMatters(rows: rows, variation: variation) }
+    if areClose(rows, at: 950, percent: 25), rows.allSatisfy(isMedianPinnedDown) {
+      return HardlyMatters(rows: rows, variation: variation)
+    }
     // Where medians are close, the slow runs are what differs.
     guard low.measure.unit == .time, !rows.contains(where: \.statistics.isCensored),
       let best = least(rows, by: { $0.quantile(950) }), let worst = most(rows, by: { $0.quantile(950) }),
       isBelow(best.statistics, worst.statistics, at: 950)
     else { return MediansSpan(rows: rows) }
     return TailsApart(best: best, worst: worst)
+  }
+
+  /// Whether the runs are enough to know their median within a factor of two: a few may be alike by chance.
+  private static func isMedianPinnedDown(_ row: Distribution) -> Bool {
+    guard let median = row.statistics.estimate(500), let low = median.low, let high = median.high else { return false }
+    return high / 2 <= low
   }
 
   /// Whether all rows have that quantile, and none has it more than so many percent above the least.

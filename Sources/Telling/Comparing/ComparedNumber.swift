@@ -5,7 +5,7 @@ import Timelines
 /// One number of every run of a comparison.
 public struct ComparedNumber: Sendable {
   let compared: ComparedValues
-  /// By run, in words; "–" where the run has no such number, "≥ 990 ms" where its end cuts it short.
+  /// By run, in words; "–" where the run has no such number, "≥ 990 ms" where its end cuts it short, "not by the end" of a wait in vain.
   public let words: [String]
   /// By run: whether its value is only a lower bound, because it ends too soon.
   let isCutShort: [Bool]
@@ -26,6 +26,12 @@ public struct ComparedNumber: Sendable {
 
   /// Its ``words`` without the signs of bounds.
   private var digits: [String] { values.map { $0.map { compared.measure.text($0) } ?? "–" } }
+
+  /// Whether some run has a value, and those that are cut short have waited longer than that: other bounds prove no difference.
+  private var areBoundsBeyondValues: Bool {
+    let whole = zip(values, isCutShort).compactMap { $1 ? nil : $0 }
+    return whole.max().map { most in zip(values, isCutShort).allSatisfy { !$1 || $0 ?? 0 > most } } ?? false
+  }
 
   /// Whether every run tells of what is measured.
   var isOfAll: Bool { !isTold.contains(false) }
@@ -51,7 +57,10 @@ public struct ComparedNumber: Sendable {
   }
 
   /// The numbers in which runs differ, the most telling first. `facts` are those since the zero of each of the `whole` runs.
-  static func differing(_ facts: [RunFacts], of whole: [RunFacts], labels: [String]) -> [ComparedNumber] {
+  ///
+  /// - Parameter asked: the name of a measure that is taken even if it is not what such runs are about.
+  static func differing(_ facts: [RunFacts], of whole: [RunFacts], labels: [String], asked: String?) -> [ComparedNumber]
+  {
     var told: [(number: ComparedNumber, measure: Measure)] = []
     let isOfOneSize = Set(facts.map(\.nodes.count)).count == 1
     // Whoever is observed for longer sends, loses and answers more.
@@ -70,7 +79,7 @@ public struct ComparedNumber: Sendable {
     for measure in measures where !unfair.contains(measure.name) {
       // Whether a node has heard just before it went down for good says nothing of how news spread.
       if reachAll.allSatisfy({ $0 == true }), facts.contains(where: { !$0.nodesDownAtEnd.isEmpty }),
-        ["coverage", "nodes-left-out"].contains(measure.name)
+        ["coverage", "nodes-left-out", "last-node"].contains(measure.name)
       {
         continue
       }
@@ -86,7 +95,9 @@ public struct ComparedNumber: Sendable {
       if measure.name == (haveVotes ? "downtime" : "time-without-writes") { continue }
       if measure.name == "downtime", areOfOneSystem, !facts[0].keepsLog { continue }
       guard facts.allSatisfy({ $0.dialect.measures.contains(measure.name) }) else { continue }
-      let number = ComparedNumber(measure, facts, labels)
+      let isImposed = measure.name == asked && !facts.contains(where: measure.isTold)
+      let number = ComparedNumber(measure, facts, labels, isImposed: isImposed)
+      if measure.name == "time-to-answer", !number.areBoundsBeyondValues { continue }
       // What only one run tells of is no difference.
       if number.isTold.count(where: { $0 }) < min(2, facts.count) { continue }
       if ["time-to-answer", "time-to-suspect", "downtime"].contains(measure.name), number.values.contains(nil) {
@@ -105,7 +116,7 @@ public struct ComparedNumber: Sendable {
             || measure.name == "terms-led-twice" && known.measure.name == "violations")
       }
       let tellers = zip(number.digits, number.isTold).filter(\.1).map(\.0)
-      if Set(tellers).count > 1, !isTold { told.append((number, measure)) }
+      if Set(tellers).count > 1, !isTold || measure.name == asked { told.append((number, measure)) }
     }
     return told.map(\.number)
   }
@@ -154,17 +165,18 @@ public struct ComparedNumber: Sendable {
       }
   }
 
-  private init(_ measure: Measure, _ facts: [RunFacts], _ labels: [String]) {
-    isTold = facts.map(measure.isTold)
-    compared = ComparedValues(measure, labels, facts.map { measure.isTold(by: $0) ? measure.value($0) : nil })
-    isCutShort = facts.map { measure.isTold(by: $0) && measure.isCutShort(in: $0) }
+  private init(_ measure: Measure, _ facts: [RunFacts], _ labels: [String], isImposed: Bool = false) {
+    isTold = facts.map { isImposed || measure.isTold(by: $0) }
+    compared = ComparedValues(measure, labels, zip(facts, isTold).map { $1 ? measure.value($0) : nil })
+    isCutShort = zip(facts, isTold).map { $1 && measure.isCutShort(in: $0) }
     ranges = zip(facts, isCutShort).map {
       $1 || !measure.isTold(by: $0) ? nil : Wording.roughLength(inAll: Self.stretches(of: measure, in: $0))
     }
     let exact = zip(compared.values, isCutShort).map { value, isBound in
-      value.map { (isBound ? "≥ " : "") + measure.text($0) } ?? "–"
+      value.map { (isBound ? "≥ " : "") + measure.text($0) }
     }
-    words = zip(ranges, exact).map { $0 ?? $1 }
+    let absences = isTold.map { $0 && measure.isWait ? "not by the end" : "–" }
+    words = zip(zip(ranges, exact), absences).map { $0.0 ?? $0.1 ?? $1 }
   }
 
   /// Those of which a measure is the sum; none for other measures.

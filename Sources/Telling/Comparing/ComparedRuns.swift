@@ -49,7 +49,7 @@ public struct ComparedRuns: Sendable {
     stories = wholeFacts.map { Story($0) }
     sources = RunSources(wholeFacts)
     comparison = RunComparison(of: runs)
-    numbers = ComparedNumber.differing(facts, of: wholeFacts, labels: names)
+    numbers = ComparedNumber.differing(facts, of: wholeFacts, labels: names, asked: measure?.name)
   }
 
   // MARK: Headline
@@ -64,7 +64,7 @@ public struct ComparedRuns: Sendable {
 
   /// Nil where all decide the same, or one is about no decision.
   private var decisions: ComparedDecisions? {
-    let decided = ComparedDecisions(names, facts.map { run in run.decisions.map { run.text($0.what) }.sorted() })
+    let decided = ComparedDecisions(names, facts.map { run in run.honestDecisions.map { run.text($0.what) }.sorted() })
     return Set(decided.values).count > 1 && facts.allSatisfy(\.tellsOfDecisions) ? decided : nil
   }
 
@@ -114,6 +114,9 @@ public struct ComparedRuns: Sendable {
         leader: chosen.isVacancy ? leader : nil,
         areOthersApart: number.measure.openEnd == .unfinished
           && zip(facts, chosen.isCutShort).contains { !$1 && $0.replication?.divergences.last?.stretch.isOpen == true })
+    }
+    if number.measure.isWait, chosen.isOfAll, number.values.contains(nil) {
+      return EndsUnfinished(by: by, number: number, unfinished: nil, hasNames: !sources.seedsDiffer)
     }
     if chosen.isRough { return TimesUnsure(by: by, number: number, times: chosen.words) }
     if runs.count == 2, number.values.allSatisfy({ $0 != nil }) {

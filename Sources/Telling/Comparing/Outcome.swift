@@ -41,8 +41,10 @@ extension AlignedRun {
       return Outcome(at: agreed.stretch.to - zero, words: EndsAgreed(decision: agreed).told(in: words))
     }
     if let lead { return lead }
-    if let decision = facts.decisions.first(where: { $0.stretch.from >= zero }), let node = decision.nodes.first {
-      let at = decision.stretch.from - zero
+    if let decision = facts.honestDecisions.first(where: { $0.stretch.from >= zero }),
+      let (node, decided) = zip(decision.nodes, decision.hearings).first(where: { facts.isHonest($0.0) })
+    {
+      let at = decided - zero
       return Outcome(
         at: at, node: node, words: EndsWithDecision(decision: decision, at: instant(at, facts)).told(in: words))
     }

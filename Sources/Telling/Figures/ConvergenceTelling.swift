@@ -422,7 +422,13 @@ private struct AgreeAfterFault: Headline {
 
   func wordings(in words: Wording) -> [String] {
     let which = after.isOnly ? "" : " at \(words.instant(after.stretch.from))"
-    return ["All agree again \(words.since(after))\(which)", "All agree again at \(words.instant(after.stretch.to))"]
+    let (since, plain) = (
+      "All agree again \(words.since(after))\(which)", "All agree again at \(words.instant(after.stretch.to))"
+    )
+    // The one that is back would seem to be the one that is waited for.
+    guard case .outage(let outage) = after.obstacle, outage.node != after.catchUp.node else { return [since, plain] }
+    let last = "; \(words.name(after.catchUp.node)) is the last"
+    return [since + last, plain + last, plain]
   }
 }
 

@@ -6,6 +6,7 @@ package struct MerkleTelling {
   private let words: Wording
   private let exchange: Exchange
   private let lesson: HashesFind
+  private let onlySender: NodeID?
   private let lies: [FalsifiedExchange]
   private let others: Count
   private let sharedName: SharedName?
@@ -17,7 +18,8 @@ package struct MerkleTelling {
     bill = Bill(exchange, facts)
     sharedName = facts.sharedName
     let store = facts.contentsOfReplicas()
-    lesson = HashesFind(exchange: exchange, isPartial: store?.isPartial ?? false)
+    onlySender = facts.onlySender(in: exchange)
+    lesson = HashesFind(exchange: exchange, isPartial: store?.isPartial ?? false, isOneWay: onlySender != nil)
     lies = exchange.lies(in: facts.timeline)
     let compared = (store?.exchanges ?? []).count { $0.comparison == .merkle && $0.hashesCompared > 0 }
     others = Count("other comparisons of trees", max(0, compared - 1))
@@ -27,7 +29,8 @@ package struct MerkleTelling {
 
   package var subtitle: String {
     words.opened(TreesCompared(exchange: exchange).told(in: words))
-      + (lesson.isPartial ? " The trees are over the keys that both keep." : "") + " Only compared pairs are drawn."
+      + (lesson.isPartial ? " The trees are over the keys that both keep." : "")
+      + (onlySender.map { " Only \(words.name($0)) sends records." } ?? "") + " Only compared pairs are drawn."
       + (sharedName.map { " " + words.told($0) } ?? "")
   }
 

@@ -10,6 +10,8 @@ package struct OperationsTelling {
   private let hasSeveralKeys: Bool
   /// By number; only among several keys, for which no one order is looked for.
   private let stale: Set<Int>
+  /// Among several keys without a stale read: one of the operations that no order of its own key explains.
+  package let unexplained: ClientOperation?
   /// Whether less than the whole run is drawn.
   private let isPart: Bool
   /// Whether a read may rightly return several values.
@@ -24,6 +26,8 @@ package struct OperationsTelling {
     hasSeveralKeys = Set(facts.operations.map(\.key)).count > 1
     let missed = if case .otherFunction = linearization, hasSeveralKeys { facts.staleReads } else { [MissedWrite]() }
     stale = Set(missed.map(\.read.number)).intersection(operations.map(\.number))
+    let obstacle = hasSeveralKeys && stale.isEmpty ? facts.unexplainedOperation : nil
+    unexplained = operations.first { $0.number == obstacle?.number }
   }
 
   /// "read 3", "cas 1 0"; among several keys "read x: 3".
@@ -49,10 +53,15 @@ package struct OperationsTelling {
       order.isEmpty
         ? "Nothing was done"
         : order.count == 1 ? "One operation, and nothing to disagree with" : "One order explains all that clients saw"
-    case .impossible(let place, _): "No order explains “\(label(of: operations[place]))”\(client(operations[place]))"
+    case .impossible(let place, _): verdict(on: operations[place])
     case .undecided, .otherFunction:
-      Wording.capitalised(stale.isEmpty ? count : "\(Wording.count(stale.count, "stale read")) among \(count)")
+      unexplained.map(verdict)
+        ?? Wording.capitalised(stale.isEmpty ? count : "\(Wording.count(stale.count, "stale read")) among \(count)")
     }
+  }
+
+  private func verdict(on obstacle: ClientOperation) -> String {
+    "No order explains “\(label(of: obstacle))”\(client(obstacle))"
   }
 
   private func client(_ operation: ClientOperation) -> String {
@@ -76,10 +85,8 @@ package struct OperationsTelling {
     let opening = "\(system)\(who)\(count): \(parts.joined(separator: ", "))."
     // The order is one of all operations, and what became of each is known only later.
     let scope = hasSeveralKeys ? "Their fates are those at the end of the run" : "These are of the whole run"
-    var promise = ""
-    if keepsSiblings, case .impossible = linearization {
-      promise = " It promises no one order: concurrent writes are both kept."
-    }
+    let isImpossible = if case .impossible = linearization { true } else { unexplained != nil }
+    let promise = keepsSiblings && isImpossible ? " It promises no one order: concurrent writes are both kept." : ""
     return Wording.capitalised(opening) + promise
       + (isOrder ? " Order, not time." : isPart ? " \(scope), of which a part is drawn." : "")
   }

@@ -10,6 +10,8 @@ package struct QuorumTelling {
   package let rows: [Quorum]
   private let overlap: QuorumOverlap
   private let accesses: ReadsAndWrites?
+  /// The rows of reads that miss a write.
+  private let stale: Set<Int>
   /// The two rows that tell most, the earlier first, and what they share; nil where no two have to meet.
   package let pair: (first: Int, second: Int, shared: [NodeID])?
   /// By row: the earlier one that it is held against. That is the row above; of a read, the last write of its key.
@@ -41,7 +43,8 @@ package struct QuorumTelling {
     }
     outages = Dictionary(
       grouping: (whole ?? facts).outages.filter { $0.isDown && $0.provenance == .logged }, by: \.node)
-    let accesses = ReadsAndWrites(rows)
+    stale = facts.stale(among: rows)
+    let accesses = ReadsAndWrites(rows, stale: stale)
     self.accesses = accesses
     let overlap = QuorumOverlap(accesses == nil ? rows : [])
     let inVain = facts.elections.count { $0.outcome == .split || $0.outcome == .failed }
@@ -116,6 +119,13 @@ package struct QuorumTelling {
 
   /// The rows that must be seen.
   package var pairPlaces: [Int] { pair.map { [$0.first, $0.second] } ?? [] }
+
+  /// The first few reads that the headline counts beside the ``pair``.
+  package var readsApart: [Int] {
+    Array((accesses?.meetings ?? []).filter { $0.shared.isEmpty && $0.read != pair?.second }.map(\.read).prefix(3))
+  }
+
+  package func isStale(row: Int) -> Bool { stale.contains(row) }
 
   /// The one of the nodes that the ``pair`` shares which the headline names.
   package var witness: NodeID? { (lesson as? WitnessRemembers)?.witness }

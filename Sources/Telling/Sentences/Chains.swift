@@ -89,6 +89,9 @@ extension Wording {
   func block(_ label: LabelID, of miner: NodeID) -> String {
     let whole = text(label)
     let number = whole.suffix(8).reversed().prefix(while: \.isNumber).reversed()
-    return whole.count <= 24 || number.isEmpty ? text(label, limit: 24) : "\(name(miner))·\(String(number))"
+    // What all miners' names share is said once for them, and not again for every block.
+    let isShortened = whole.contains(name(miner)) && whole.count > name(miner).count + number.count + 3
+    return whole.count <= 24 && !isShortened || number.isEmpty
+      ? text(label, limit: 24) : "\(name(miner))·\(String(number))"
   }
 }

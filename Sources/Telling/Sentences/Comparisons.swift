@@ -125,7 +125,8 @@ struct EndsUnfinished: TableSentence {
   let by: ComparedBy
   /// What the end cuts short.
   let number: ComparedValues
-  let unfinished: ComparedValues
+  /// Nil for a wait, of which such a run has no value.
+  let unfinished: ComparedValues?
   let hasNames: Bool
   /// "a primary", where the number is a time without one.
   var leader: String?
@@ -134,7 +135,9 @@ struct EndsUnfinished: TableSentence {
 
   var wordings: [String] {
     let words = MeasureWords(number.measure, isCensored: true)
-    let open = number.labels.indices.filter { unfinished.values[$0] == 1 && number.values[$0] != nil }
+    let open = number.labels.indices.filter { run in
+      unfinished.map { $0.values[run] ?? 0 > 0 && number.values[run] != nil } ?? (number.values[run] == nil)
+    }
     let longest = "\(open.count == 1 ? "ends in its" : "end in their") longest time with replicas apart"
     let apart = areOthersApart ? longest : "\(open.count == 1 ? "ends" : "end") with replicas apart"
     let isOfReplicas = areOthersApart || MeasureWords.ofReplicas.contains(number.measure.name)

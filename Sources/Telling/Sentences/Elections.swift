@@ -91,7 +91,7 @@ struct Stands: Remark {
     return words.votesAreSpent
       ? say(
         "\(name) times out, enters ", "\(words.term(election.term))",
-        " and asks \(asksVotersOnly ? "the other voters" : whom).")
+        " and asks \(asksVotersOnly ? "the voters" : whom).")
       : say("\(name) times out and \(words.stand.one) ", words.term(election.term), ".")
   }
 }

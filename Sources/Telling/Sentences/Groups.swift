@@ -6,6 +6,8 @@ import Timelines
 struct GroupsStall: Headline, Remark {
   let blow: Blow
   var namesCause = true
+  /// Whether the stall lasts until another fault is over, so that its cause does not account for its length.
+  var awaitsOtherFault = false
 
   private func subject(_ words: Wording) -> String {
     let (count, noun) = (blow.stalls.count, words.dialect.words[.group])
@@ -28,7 +30,8 @@ struct GroupsStall: Headline, Remark {
       blow.outage.map { "\(words.name($0.node)) \(words.falls($0)): " } ?? blow.cut.map { _ in "The network is cut: " }
       ?? blow.disk.map { words.told($0) + ": " }
     let plain = "\(subject(words)) cannot \(words.commit.many)\(length)"
-    return [namesCause ? cause.map { $0 + plain } : nil, Wording.capitalised(plain)].compactMap { $0 }
+    let amid = awaitsOtherFault ? "Several faults: " : cause
+    return [namesCause ? amid.map { $0 + plain } : nil, Wording.capitalised(plain)].compactMap { $0 }
   }
 
   /// The cause is worth a longer line.

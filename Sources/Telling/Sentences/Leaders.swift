@@ -51,6 +51,8 @@ struct GivesUp: Remark {
   let leadership: Leadership
   /// The cut that had left it without a majority.
   let cut: Cut?
+  /// The change of members by which it is no voter.
+  var removal: MembershipChange?
 
   var isByItselfBehindCut: Bool {
     if case .steppedDown(let term, _) = leadership.ending { term == leadership.term && cut != nil } else { false }
@@ -62,13 +64,17 @@ struct GivesUp: Remark {
     guard term == leadership.term else {
       return say("", "\(name) steps down", term.isKnown ? ", now\(words.era("in", term))." : ".")
     }
+    if removal != nil, cut == nil { return say("", "\(name) steps down", ": it is no longer a voter.") }
     let since = cut.map { cut in
       " \(Wording.length(cut.stretch.start, leadership.stretch.finish)) into \(cut.provenance == .logged ? "the cut" : "the apparent cut")."
     }
     if let since, !words.isOfLogs, words.dialect.capabilities.hasVotes {
       return say("Without a majority, ", "\(name) steps down", " by itself,\(since)")
     }
-    return say("", "\(name) steps down", since ?? (term.isKnown ? ", still\(words.era("in", term))." : "."))
+    // Where nothing is voted for or logged, a number may be the node's own, and no time that it is in.
+    let capabilities = words.dialect.capabilities
+    let isEra = term.isKnown && (capabilities.hasVotes || capabilities.has(.log) || words.isOfLogs)
+    return say("", "\(name) steps down", since ?? (isEra ? ", still\(words.era("in", term))." : "."))
   }
 }
 

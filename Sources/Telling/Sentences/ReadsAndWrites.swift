@@ -23,10 +23,12 @@ struct ReadsMeetWrites: Headline, Remark {
         : ["\(rule), and yet \(reads == 1 ? "the" : "every") read meets the last write"]
     }
     let which = reads == 1 ? "the read" : "\(Wording.share(apart, of: reads)) reads"
+    // The table has more reads than are counted, where some follow no write.
+    let (after, write) = all.reads > reads ? (" after a write", "it") : ("", "the last write")
     let miss =
       apart == reads && reads > 1
       ? "no read shares a node with the last write"
-      : "\(which) \(apart == 1 ? "shares" : "share") no node with the last write"
+      : "\(which)\(after) \(apart == 1 ? "shares" : "share") no node with \(write)"
     return [mustMeet ? "\(rule), and yet \(miss)" : "\(rule): \(miss)", Wording.capitalised(miss)]
   }
 

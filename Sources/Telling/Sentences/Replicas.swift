@@ -206,6 +206,8 @@ struct HashesFind: Headline {
   let exchange: Exchange
   /// Whether there are keys that not all nodes keep.
   var isPartial = false
+  /// Whether only one of the two sends records, so that keys may differ that do not cross.
+  let isOneWay: Bool
 
   func wordings(in words: Wording) -> [String] {
     if exchange.endsAtRoot {
@@ -232,6 +234,7 @@ struct HashesFind: Headline {
       digests > 0
       ? " and \(Wording.count(digests, "digest", digits: hashes.first?.isNumber == true)) find"
       : exchange.hashesCompared == 1 ? " finds" : " find"
+    if isOneWay || exchange.keys.count < exchange.differingLeaves { return ["\(hashes)\(finds) \(keys) to send"] }
     return ["\(hashes)\(finds) \(keys) that \(exchange.keys.count == 1 ? "differs" : "differ")"]
   }
 }

@@ -70,10 +70,16 @@ struct SpreadAccount: Description {
 }
 
 extension SpreadFacts {
-  /// "Three of those who know get it with a false version number"; nil where nobody does.
+  /// "Three of those who know get it with a false version number, and four more take one later"; nil where nobody does.
   var misnumbering: String? {
-    guard case let count = misnumbered.count, count > 0 else { return nil }
+    let (count, later) = (misnumbered.count, renumbered.count)
+    let take = later == 1 ? "takes" : "take"
+    guard count > 0 else {
+      return later == 0
+        ? nil : "\(Wording.capitalised(Wording.word(later))) of those who know later \(take) a false version number"
+    }
     let who = Wording.capitalised(Wording.word(count))
     return "\(who) of those who know \(count == 1 ? "gets" : "get") it with a false version number"
+      + (later == 0 ? "" : ", and \(Wording.word(later)) more \(take) one later")
   }
 }

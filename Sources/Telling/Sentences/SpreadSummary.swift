@@ -94,7 +94,7 @@ struct SpreadSummary: Sentence {
   private func methodSentence(_ words: Wording) -> String {
     if let method, let stop = method.stop {
       let others = anyContacts
-      let name = method.mailsFirst ? "Mail to all, then rumor mongering" : "Rumor mongering"
+      let name = method.mailsFirst ? "\(mailing), then rumor mongering" : "Rumor mongering"
       if method.kind == .pull {
         return "\(name) by pull: \(each), every node asks \(others), and \(stopPhrase(stop))."
       }
@@ -129,6 +129,8 @@ struct SpreadSummary: Sentence {
     }
   }
 
+  private var mailing: String { ground == nil ? "Mail to all" : "Mail to the neighbours" }
+
   /// Direct mail, and what mends it.
   private func mendingSentence(_ method: SpreadMethod) -> String {
     let others = anyContacts
@@ -138,6 +140,6 @@ struct SpreadSummary: Sentence {
       case .pull: "nodes\(spread.spread.roundLength == nil ? "" : " that do not know") ask \(others)"
       default: "nodes tell or ask \(others)"
       }
-    return "Mail to all, and anti-entropy: \(each), \(deed)."
+    return "\(mailing), and anti-entropy: \(each), \(deed)."
   }
 }

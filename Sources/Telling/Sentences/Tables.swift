@@ -97,8 +97,8 @@ struct RunsInVain: TableSentence {
     let only = rows.first { row in
       (measure.isWait ? row.statistics.missing : row.statistics.censored.count) == runs.number && !row.label.isEmpty
     }
-    guard let only else { return [told(of: runs.whole ?? 0)] }
-    return ["\(Wording.capitalised(Wording.with(only.label))), \(told(of: only.statistics.count + runs.number))"]
+    let all = (only.map { [$0] } ?? rows).reduce(0) { $0 + $1.statistics.count + $1.statistics.missing }
+    return [(only.map { "\(Wording.capitalised(Wording.with($0.label))), " } ?? "") + told(of: all)]
   }
 }
 
@@ -135,10 +135,16 @@ struct SharesApart: TableSentence {
 struct MediansApart: TableSentence {
   let least: Distribution
   let most: Distribution
+  /// Whether other cases have as little, so that none may be praised for it.
+  let isLeastShared: Bool
 
   var wordings: [String] {
     guard let low = least.statistics.median, let high = most.statistics.median else { return [] }
     let measure = least.measure
+    if isLeastShared {
+      let price = "\(MeasureWords(measure).brief(measure.text(high))), not \(measure.text(low))"
+      return ["\(Wording.capitalised(Wording.with(most.label))): \(price)"]
+    }
     return MeasureWords(measure).lessons(
       least: (least.label, measure.text(low)), most: (most.label, measure.text(high)))
   }

@@ -143,7 +143,7 @@ struct MeasureWords: Sendable {
       more: "brings decisions later", missing: "leave nodes undecided"),
     "time-to-answer": time(
       "answer every request within", "answer the slowest request after", brief: "for the slowest request",
-      less: "answers requests sooner", more: "answers requests later", missing: "take no request or leave one undone"),
+      less: "answers requests sooner", more: "answers requests later", missing: "take no request or refuse one"),
     "time-to-suspect": time(
       "notice the crash within", "notice the crash after", brief: "to notice the crash",
       less: "shows the crash sooner", more: "shows the crash later", missing: "have no new suspicion after a crash"),
@@ -186,7 +186,8 @@ struct MeasureWords: Sendable {
     "coverage": count("node reached", "nodes reached"),
     "last-node": time(
       "reach the last node within", "reach the last node after", brief: "to the last node",
-      less: "reaches the last node sooner", more: "reaches the last node later"),
+      less: "reaches the last node sooner", more: "reaches the last node later",
+      missing: "end before all have heard"),
     "rounds": count("round", "rounds"),
     "bytes-sent": count("byte", "bytes"),
     "hashes-compared": count("hash compared", "hashes compared"),
@@ -219,6 +220,7 @@ struct MeasureWords: Sendable {
     "time-without-leader": "end without a leader",
     "longest-without-leader": "end in the longest time without a leader", "longest-stall": "end in the longest stall",
     "longest-without-service": "end without service", "time-to-all": "end before all have heard",
+    "time-to-answer": "leave a request undone",
   ].merging(ofReplicas.map { ($0, "end in the longest time with replicas apart") }) { $1 }
 
   /// Of `count` runs without a value: those that end too soon, and apart from them those that have nothing to be measured.
