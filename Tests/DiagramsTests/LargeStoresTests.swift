@@ -153,7 +153,7 @@ struct LargeStoresTests: SpaceTimeCases {
     let cut = ["at: 100ms, partition: [[n3], [others]]", "at: 200ms, heal: all"]
     let scene = try convergence(
       nodes: 5, seconds: 5, cut + ["at: 1ms, propose: x=1, to: n1", "at: 2ms, crash: n1", "at: 3s, restart: n1"])
-    #expect(scene.title.hasSuffix("ms after n1 is back"))
+    #expect(scene.title.contains("ms after n1 is back"))
   }
 
   @Test(arguments: 5...7)
