@@ -21,9 +21,27 @@ enum LogGridFigure {
     guard !logs.isEmpty else { throw .nothingToShow(figure: "log-grid", reason: "no node has a log entry at \(at)") }
     let nodes = options.nodes.isEmpty ? timeline.nodeIDs : options.nodes
     guard nodes.count <= 40 else { throw .tooManyLanes(nodes.count, limit: 40) }
+    if facts.isImported, let node = untold(among: nodes, logs, timeline) {
+      throw .nothingToShow(
+        figure: "log-grid",
+        reason:
+          "node \(timeline.name(node).tamed(to: 40)) has entries of which no line tells; choose others with --nodes")
+    }
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     return LogGrid(facts: facts, logs: logs, nodes: arranged(nodes, logs), options: options, canvas: canvas)
       .scene(canvas)
+  }
+
+  /// A node that commits or acknowledges entries, and is seen to append none: it would seem to lack them all. O(events).
+  private static func untold(among nodes: [NodeID], _ logs: ReplicatedLogs, _ timeline: Timeline) -> NodeID? {
+    let events = timeline.events.prefix { $0.time <= logs.at }
+    let holders = events.filter { event in
+      event.kind == .commit
+        || event.kind == .send && timeline.message(event.message).messageClass == .ok
+          && timeline.content(of: event.message)?.match ?? 0 > 0
+    }
+    return nodes.first(
+      where: Set(holders.map(\.node)).subtracting(events.filter { $0.kind == .append }.map(\.node)).contains)
   }
 
   /// The reference first, then the others in their own order.

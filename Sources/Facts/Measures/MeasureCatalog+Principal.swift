@@ -24,11 +24,15 @@ extension MeasureCatalog {
       let rows = rows(name).filter { $0.count > 0 }
       return Set(rows.map(\.median)).count > 1 || Set(rows.map(\.aboveZero)).count > 1
     }
-    let neverMissed = ["time-without-leader", "longest-stall"].filter { rows($0).allSatisfy { $0.aboveZero == 0 } }
+    let neverMissed = ["time-without-leader", "longest-stall"].filter {
+      rows($0).allSatisfy { $0.aboveZero == 0 && !$0.isCensored }
+    }
     // A store with quorums is there to serve its clients while copies differ.
     let hasQuorums = hasValues("stale-reads") && !hasValues("lost-writes")
     let idle = neverMissed + (hasQuorums ? ["time-apart"] : [])
-    let own = usual.first { hasValues($0) && !idle.contains($0) }
+    // That every run ends apart, or stalled, is a result too.
+    let unfinished = ["time-apart", "longest-stall"].filter { rows($0).contains(where: \.isCensored) }
+    let own = usual.first { (hasValues($0) || unfinished.contains($0)) && !idle.contains($0) }
     // Where many runs leave requests undone, the others are the lucky ones; and what a node answers by itself takes no time.
     let answers = rows("time-to-answer")
     let isTimed =

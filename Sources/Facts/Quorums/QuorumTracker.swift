@@ -39,6 +39,8 @@ struct QuorumTracker {
   /// What each node has said itself. Only looked up.
   private var spoken: Set<Word> = []
   private var highestCommit = 0
+  /// By node: how far it has committed since it started. Only looked up.
+  private var commitIndices: [NodeID: Int] = [:]
   /// By index: what was first committed there. Only looked up.
   private var committed: [Int: LabelID] = [:]
   /// By node, where it has said who votes. Only looked up.
@@ -75,7 +77,7 @@ struct QuorumTracker {
       let halves = timeline.membership(ofEvent: index).halves
       voters[event.node] = halves == [timeline.nodeIDs] ? nil : halves
     case .crash, .stop, .restart:
-      roles[Int(event.node.index)] = nil
+      (roles[Int(event.node.index)], commitIndices[event.node]) = (nil, nil)
     default: return
     }
   }
@@ -144,6 +146,9 @@ struct QuorumTracker {
 
   private mutating func absorbCommit(_ event: Event) {
     let entry = timeline.entries[event.entry]
+    // A log may print the commit index whenever it is looked at.
+    if isImported, !capabilities.settlesSingly, entry.index <= commitIndices[event.node] ?? 0 { return }
+    commitIndices[event.node] = entry.index
     let isOldNews = entry.index <= highestCommit && committed[entry.index] ?? entry.value == entry.value
     defer {
       highestCommit = max(highestCommit, entry.index)

@@ -49,6 +49,9 @@ public struct ComparedNumber: Sendable {
   /// Whether it is a time without a leader.
   var isVacancy: Bool { ["time-without-leader", "longest-without-leader"].contains(compared.measure.name) }
 
+  /// Whether it counts a leader without its quorum like any other.
+  var isOfOffice: Bool { Self.vacancies.contains(compared.measure.name) }
+
   /// Whether it is what such systems are judged by, and differs by a fifth at least or is waited for in vain.
   var isMarked: Bool {
     let known = values.compactMap(\.self)
@@ -71,7 +74,7 @@ public struct ComparedNumber: Sendable {
     // Logs leave out what is routine.
     let imports = facts.count { if case .imported = $0.header.source { true } else { false } }
     let areOfOneOrigin = imports == 0 || imports == facts.count
-    let vacancies = ComparedNumber(MeasureCatalog.withoutLeader, facts, labels).digits
+    let vacant = ComparedNumber(MeasureCatalog.withoutLeader, facts, labels).digits
     let reachAll = facts.map { run in run.spreads.first.map { run.nodesDownAtEnd.isSuperset(of: run.unreached(by: $0)) }
     }
     let unfair = areOfOneSystem ? [] : unfairTimes(facts, of: whole)
@@ -103,7 +106,7 @@ public struct ComparedNumber: Sendable {
       if ["time-to-answer", "time-to-suspect", "downtime"].contains(measure.name), number.values.contains(nil) {
         continue
       }
-      if ["time-without-writes", "downtime"].contains(measure.name), number.digits == vacancies,
+      if ["time-without-writes", "downtime"].contains(measure.name), number.digits == vacant,
         !unfair.contains("time-without-leader")
       {
         continue
@@ -125,11 +128,20 @@ public struct ComparedNumber: Sendable {
   ///
   /// - Parameter facts: since the zero of each of the `whole` runs.
   package static func fair(for measure: Measure, _ facts: [RunFacts], of whole: [RunFacts]) -> Measure {
-    guard Set(facts.map(\.header.system)).count > 1, unfairTimes(facts, of: whole).contains(measure.name),
-      let downtime = measures.first(where: { $0.name == "downtime" }), facts.allSatisfy(downtime.isTold),
+    let isUnfair =
+      Set(facts.map(\.header.system)).count > 1 && unfairTimes(facts, of: whole).contains(measure.name)
+      || (vacancies + ["messages-sent"]).contains(measure.name) && facts.contains(where: isFlatteredByOffice)
+    guard isUnfair, let downtime = measures.first(where: { $0.name == "downtime" }), facts.allSatisfy(downtime.isTold),
       facts.contains(where: { downtime.value($0) ?? 0 > 0 })
     else { return measure }
     return downtime
+  }
+
+  /// Whether a run is down for much longer than it is without a leader: one stays in office without its quorum.
+  static func isFlatteredByOffice(_ facts: RunFacts) -> Bool {
+    guard !facts.isImported, !facts.cuts.isEmpty, let downtime = facts.downtime else { return false }
+    let (down, vacant) = (downtime.map(\.length), facts.leaderless.filter { !$0.isStartUp }.map(\.length))
+    return down.reduce(.zero, +) > vacant.reduce(.zero, +) * 2 && down.reduce(.zero, +) * 10 > facts.end - facts.zero
   }
 
   /// The times of leaders by which runs of different systems cannot be held against each other.
@@ -151,6 +163,8 @@ public struct ComparedNumber: Sendable {
       + (flattersStale || hasHeadStart ? ["time-without-leader", "time-to-stable-leader"] : [])
       + (flattersStale || hasHeadStart && isLongestCold && !isStuck ? ["longest-without-leader"] : [])
   }
+
+  private static let vacancies = ["time-without-leader", "longest-without-leader", "time-to-stable-leader"]
 
   private static let growing: Set = [
     "messages-sent", "messages-lost", "lost-at-random", "lost-at-a-cut", "lost-to-nodes-down", "withheld",

@@ -93,7 +93,9 @@ public struct ComparedRuns: Sendable {
   /// A broken rule, another decision, another culprit; then what is grave, what differs markedly, and whatever differs.
   private var lesson: any TableSentence {
     let by = sources.difference(labels: names)
-    let lessons = numbers.filter(\.isLesson)
+    let isFlattered = facts.contains(where: ComparedNumber.isFlatteredByOffice)
+    let fair = numbers.filter { $0.isLesson && !(isFlattered && $0.isOfOffice && $0.compared.measure.name != asked) }
+    let lessons = fair.isEmpty ? numbers.filter(\.isLesson) : fair
     let wanted = lessons.contains(where: \.isGrave) ? nil : lessons.first { $0.compared.measure.name == asked }
     if wanted == nil, !numbers.contains(where: { $0.compared.measure.name == "violations" }) {
       if let decisions { return DecisionsDiffer(by: by, decisions: decisions, isChange: sources.isChange) }

@@ -88,7 +88,7 @@ package struct OperationsTelling {
     let isImpossible = if case .impossible = linearization { true } else { unexplained != nil }
     let promise = keepsSiblings && isImpossible ? " It promises no one order: concurrent writes are both kept." : ""
     return Wording.capitalised(opening) + promise
-      + (isOrder ? " Order, not time." : isPart ? " \(scope), of which a part is drawn." : "")
+      + (isOrder ? " Order, not time." : "") + (isPart ? " \(scope), of which a part is drawn." : "")
   }
 
   /// What the marks on the bars mean.

@@ -146,7 +146,10 @@ struct EndsUnfinished: TableSentence {
     let plain = leader.map { "\(open.count == 1 ? "ends" : "end") without \($0)" } ?? ending
     if open.count == all { return ["\(all == 2 ? "Both" : "All \(Wording.word(all))") runs \(plain)"] }
     let counted = "\(Wording.capitalised(Wording.word(open.count))) of \(Wording.word(all)) runs \(ending)"
-    guard hasNames, open.count <= 2 else { return ["\(by.opening): \(Wording.word(open.count)) \(ending)", counted] }
+    // Of two seeds, the opening would name the second.
+    guard hasNames || all == 2, open.count <= 2 else {
+      return ["\(by.opening): \(Wording.word(open.count)) \(ending)", counted]
+    }
     let which = Wording.capitalised(Wording.with(Wording.join(labels: open.map { number.labels[$0] })))
     return ["\(which), the run\(open.count == 1 ? "" : "s") \(plain)", counted]
   }
