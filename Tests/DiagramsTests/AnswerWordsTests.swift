@@ -19,7 +19,8 @@ struct AnswerWordsTests: SpaceTimeCases {
   ])
   func `the words of an answer have what it brings`(name: String, type: String) throws {
     var seen = 0
-    for (run, scene, call) in try pictures(of: name) where runsDown(scene) {
+    // A recovery has a strip of its own.
+    for (run, scene, call) in try pictures(of: name) where runsDown(scene) || type == "RecoveryResponse" {
       for (words, detail) in labels(in: scene, of: run, type: type) where !detail.isEmpty {
         #expect(words.hasSuffix(detail), "\(call): \(words)")
         seen += 1

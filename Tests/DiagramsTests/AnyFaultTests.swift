@@ -50,6 +50,17 @@ struct AnyFaultTests: SpaceTimeCases {
     }
   }
 
+  @Test(arguments: [5, 6, 7, 9])
+  func `a recovery is drawn with the answers that it needs, and no more`(nodes: Int) throws {
+    for seed: UInt64 in 0..<8 {
+      let run = try run("viewstamped-restart", seed: seed, ["nodes": "\(nodes)"])
+      let scene = try scene(run)
+      let answers = drawn(in: scene).map { run.messages[$0] }.filter { $0.messageClass == .yes }
+      #expect(answers.count == (nodes + 1) / 2 && answers.contains { run.name($0.source) == "A" }, "seed \(seed)")
+      expectTruth(of: scene, "seed \(seed)")
+    }
+  }
+
   @Test func `the chain of blocks stands below its cuts and outages`() throws {
     for seed: UInt64 in 0..<6 {
       let run = try run(

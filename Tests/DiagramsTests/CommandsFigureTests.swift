@@ -14,10 +14,12 @@ struct CommandsFigureTests {
   }
 
   @Test(arguments: 0..<60 as Range<UInt64>)
-  func `every request has a dot for each time it was asked, and a bar as long as the wait`(seed: UInt64) throws {
+  func `every request has a dot or a cross for each time it was asked, and a bar as long as the wait`(seed: UInt64)
+    throws
+  {
     for name in ["raft-swarm", "multi-paxos-swarm"] {
       guard let (scene, facts) = try? scene(name, seed: seed) else { continue }
-      let dots = scene.items.filter { $0.tag.kind == .mark && $0.tag.style == "asked" }
+      let dots = scene.items.filter { $0.tag.kind == .mark && ["asked", "asked in vain"].contains($0.tag.style) }
       #expect(dots.count == facts.requests.reduce(0) { $0 + $1.attempts.count }, "\(name), seed \(seed)")
       let axis = try #require(scene.items.first { $0.tag.kind == .axis && $0.tag.style == nil }?.pathBounds)
       let bars = scene.items.filter { $0.tag.kind == .panel && ["open", "done"].contains($0.tag.style) }.compactMap(

@@ -97,10 +97,12 @@ struct YearTests {
       zip($0, $0.dropFirst() + $0.prefix(1)).map { Segment($0, $1) }
     }
     #expect(sides.contains { $0.distance(to: end) < 0.008 })
-    // On an apple it begins where light and shade meet.
+    // On an apple it begins where light and shade meet, which may be on its outline.
     if study.life.objects[ray.object].kind == .apple {
       let (shade, width) = (study.view.formShade(below: 0.13), Double(study.view.width))
-      let near = round(study.life.camera.frame(ray.point), 0.012).map { shade.contains($0.x * width, $0.y * width) }
+      let near = round(study.life.camera.frame(ray.point), 0.012).map {
+        shade.contains($0.x * width, $0.y * width) || study.view.object(at: $0) != ray.object
+      }
       #expect(near.contains(true) && near.contains(false))
     }
   }

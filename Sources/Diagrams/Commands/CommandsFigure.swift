@@ -166,14 +166,15 @@ private struct CommandsPicture {
   }
 
   private func legend(_ theme: Theme) -> [Page.LegendEntry] {
-    var entries = [
-      Page.LegendEntry(
-        words: fates.contains(where: \.request.hasCrossedNetwork) ? "reaches a node" : "asked", swatchWidth: 8
-      ) { canvas, point in
-        canvas.fill(.circle(Point(point.x + 4, point.y), radius: 3.2), theme.ink, Tag(.legend), in: .mark)
-      }
-    ]
     let attempts = fates.flatMap(\.request.attempts).filter { (facts.begin...facts.end).contains($0.at) }
+    var entries: [Page.LegendEntry] = []
+    if !attempts.allSatisfy(findsNodeDown) {
+      let words = fates.contains(where: \.request.hasCrossedNetwork) ? "reaches a node" : "asked"
+      entries.append(
+        Page.LegendEntry(words: words, swatchWidth: 8) { canvas, point in
+          canvas.fill(.circle(Point(point.x + 4, point.y), radius: 3.2), theme.ink, Tag(.legend), in: .mark)
+        })
+    }
     if attempts.contains(where: findsNodeDown) {
       entries.append(
         Page.LegendEntry(words: "finds its node down", swatchWidth: 8) {

@@ -63,6 +63,23 @@ extension Overview {
     return withFirstCommits.ofKeyMessages.enlargement(of: gathered + news, in: ZoomWindow(from: first, to: last))
   }
 
+  /// Of a ``DrawnRun/loneRecovery``, the answers that it needs, enough to meet any majority, with their questions. That of the primary is among them, and the
+  /// one that it has waited for last.
+  var recovery: ZoomPanel? {
+    let facts = story.facts
+    guard options.enlargements, let recovery = story.loneRecovery else { return nil }
+    let answers = story.arrows.filter {
+      $0.messageClass == .yes && $0.fate == .received && $0.target == recovery.node && recovery.stretch.covers($0.end)
+    }.sorted { $0.end < $1.end }
+    let needed = answers.filter { $0.source == facts.leaderships[0].node || $0.end == recovery.stretch.to }
+    let others = answers.filter { !needed.contains($0) }.prefix(max((facts.nodes.count + 1) / 2 - needed.count, 0))
+    let causality = Causality(story)
+    let lines = (needed + others).flatMap { [causality.cause(of: $0), $0].compactMap(\.self) }.inOrderOfSending
+    guard let first = lines.first, lines.allSatisfy({ $0.isAnswer || $0.start == first.start }) else { return nil }
+    return withFirstCommits.ofKeyMessages.enlargement(
+      of: lines, in: ZoomWindow(from: first.start, to: recovery.stretch.to))
+  }
+
   /// These lines on their own lanes alone.
   private func enlargement(of lines: [Arrow], in window: ZoomWindow) -> ZoomPanel? {
     var passage = Passage(window: window, arrows: lines)
@@ -72,6 +89,15 @@ extension Overview {
 }
 
 extension DrawnRun {
+  /// Where one backup without a disk recovers among five nodes and more, and nothing else goes wrong.
+  var loneRecovery: Recovery? {
+    guard mayRearrange, !keepsEnds, facts.faults.count == 1, facts.leaderships.count == 1, facts.liars.isEmpty,
+      facts.violations.isEmpty, let recovery = facts.recoveries.first, !recovery.stretch.isOpen,
+      !arrows.contains(where: \.isLostByChance)
+    else { return nil }
+    return recovery
+  }
+
   /// In order of sending; none where some consent has come before this part, or none is seen.
   fileprivate func messages(electing lead: Leadership, after deposed: [Leadership]) -> [Arrow] {
     let causality = Causality(self)

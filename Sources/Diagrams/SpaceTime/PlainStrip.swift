@@ -77,9 +77,9 @@ struct PlainStrip {
       opening: StripForm.opening(of: overview, isEnlarged: !crowds.isEmpty))
   }
 
-  /// Above the ``Overview/viewChange``, those who lead or have a remark and one more, with what the primaries send them. Nil where there is none, or that is much.
+  /// Above the ``Overview/viewChange`` or the ``Overview/recovery``, those who lead or have a remark and one more, with what the primaries send them. Nil where there is none, or that is much.
   init?(viewChangeOf plain: Overview, in whole: DrawnRun) {
-    guard let zoom = plain.viewChange else { return nil }
+    guard let zoom = plain.viewChange ?? plain.recovery else { return nil }
     let plain = plain.withFirstCommits
     let facts = plain.story.facts
     let needed = Set(

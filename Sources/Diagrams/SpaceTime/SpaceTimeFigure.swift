@@ -39,8 +39,10 @@ enum SpaceTimeFigure {
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     if story.isChronicle { return TextureForm(.chronicle(of: story, options, canvas), in: story).scene(canvas) }
     let isOfOutage = maySpare && story.isOfUprightVotes(width: options.width)
+    // In a story, a recovery would be a third of the page between two rounds of routine.
+    let isOfRecovery = story.loneRecovery != nil && Overview(story, options, canvas).recovery != nil
     // The author's remarks stand above a plot whose time runs right.
-    if options.orientation != .right, options.orientation == .down || options.annotations.isEmpty,
+    if options.orientation != .right, options.orientation == .down || options.annotations.isEmpty && !isOfRecovery,
       let scene = StoryForm.scene(story, options, canvas, isForced: options.orientation == .down),
       !isOfOutage || options.orientation == .down || scene.items.count(where: { $0.tag.kind == .foldText }) <= mostTears
     {

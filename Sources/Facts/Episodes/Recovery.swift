@@ -15,7 +15,7 @@ package struct Recovery: Hashable, Fact {
 
 extension RunFacts {
   /// Those that are not done before what is seen. O(restarts × events).
-  var recoveries: [Recovery] {
+  package var recoveries: [Recovery] {
     guard !dialect.capabilities.hasVotes else { return [] }
     let all = earlierOutages + outages.filter { !$0.stretch.isEarlier }
     return all.filter { $0.isDown && !$0.stretch.isOpen }.compactMap { outage in
