@@ -61,6 +61,24 @@ struct AnyFaultTests: SpaceTimeCases {
     }
   }
 
+  @Test func `of two reads that are answered at one instant, only the stale one is called so`() throws {
+    let run = try run(
+      written: """
+        protocol: quorum-store
+        nodes: [A, B, C]
+        duration: 400ms
+        network: {latency: 5ms}
+        settings: {reads: 1, writes: 1}
+        events:
+          - {at: 10ms, partition: [[A,B],[C]]}
+          - {at: 20ms, propose: "x=1", to: A}
+          - {at: 100ms, propose: "get x", to: A}
+          - {at: 100ms, propose: "get x", to: C}
+        """)
+    let scene = try Figure.named("quorums").scene(RunFacts(of: run, in: library), FigureOptions(), FixedTextMeasurer())
+    #expect(words(in: scene) { $0.kind == .label }.count { $0 == "and is stale" } == 1)
+  }
+
   @Test func `the chain of blocks stands below its cuts and outages`() throws {
     for seed: UInt64 in 0..<6 {
       let run = try run(

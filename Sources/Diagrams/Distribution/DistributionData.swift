@@ -47,7 +47,7 @@ public struct DistributionData: Hashable, Sendable {
   public var unit: Unit
   /// What the rows differ in: "election timeout"; empty when there is only one.
   public var parameter: String
-  /// From top to bottom; ``DistributionFigure/mostRows`` at most, and one of them with values.
+  /// From top to bottom; ``DistributionFigure/mostRows`` at most, and one of them with a run that has a value or waits for one.
   public var rows: [Row]
 
   /// The texts are drawn as they are: nothing is worked out from the rows.

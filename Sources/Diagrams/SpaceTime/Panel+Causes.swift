@@ -7,7 +7,7 @@ import Timelines
 
 extension Panel {
   /// The messages that a node received between its last change of term and its violation, and that could have brought it
-  /// there: answers, entries and lies, no honest requests. What a timer brings about comes of lies, or of what has not arrived.
+  /// there: answers, entries and lies, no honest requests. What is decided as a timer runs out comes of lies, or of what has not arrived.
   /// Of a snapshot, those that it miscounts.
   static func causes(among arrows: [ArrowLayout], _ story: DrawnRun, _ lanes: [NodeID: Lane]) -> [ArrowLayout] {
     if let snapshot = SnapshotCut(in: story) {

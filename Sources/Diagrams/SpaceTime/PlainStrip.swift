@@ -78,7 +78,7 @@ struct PlainStrip {
   }
 
   /// Above the ``Overview/viewChange`` or the ``Overview/recovery``, those who lead or have a remark and one more, with what the primaries send them. Nil where there is none, or that is much.
-  init?(viewChangeOf plain: Overview, in whole: DrawnRun) {
+  init?(viewChangeOrRecoveryOf plain: Overview, in whole: DrawnRun) {
     guard let zoom = plain.viewChange ?? plain.recovery else { return nil }
     let plain = plain.withFirstCommits
     let facts = plain.story.facts

@@ -30,7 +30,8 @@ struct StripForm {
   init(_ plain: Overview, in whole: DrawnRun) {
     let plan =
       plain.story.showsDecisive
-      ? PlainStrip(decisiveOf: plain) : PlainStrip(viewChangeOf: plain, in: whole) ?? PlainStrip(plain, in: whole)
+      ? PlainStrip(decisiveOf: plain)
+      : PlainStrip(viewChangeOrRecoveryOf: plain, in: whole) ?? PlainStrip(plain, in: whole)
     overview = plan.overview.explaining(only: plan.lines + plan.zooms.flatMap(\.arrows))
     (story, self.whole, bystanders, backdrop) = (plan.overview.story, whole, plan.bystanders, plan.backdrop)
     (zooms, votes, lines, ticks, leftOut) = (plan.zooms, plan.votes, plan.lines, plan.ticks, plan.leftOut)

@@ -20,7 +20,7 @@ package struct ChainBlock: Hashable, Sendable {
   package enum Fate: String, Hashable, Sendable {
     /// More than half of the nodes that run have it on their chain.
     case kept
-    /// All who had it have left it for a longer chain.
+    /// All who had it have left it for a longer chain, or are down with a chain that the others have outgrown.
     case lost
     /// Some nodes hold its branch, and others another one: it may yet be kept.
     case open

@@ -52,7 +52,7 @@ extension MeasureCatalog {
       let first = facts.detections.first { $0.suspect == crash.node && crash.stretch.covers($0.at) }
       return first.map { ($0.at - crash.stretch.from).microseconds }
     }.about(.suspicions),
-    .counting("lost-blocks", "blocks that all who had them have left for a longer chain") { facts in
+    .counting("lost-blocks", "blocks that no running node holds, nor one that is down with a chain as long") { facts in
       facts.countOfChain { $0.blocks.count { $0.fate == .lost && $0.found >= facts.zero } }
     }.about(.chains),
     .counting("deepest-reorganisation", "the most blocks that a node leaves at once") { facts in

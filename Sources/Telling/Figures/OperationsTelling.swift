@@ -8,7 +8,7 @@ package struct OperationsTelling {
   private let linearization: Linearization
   private let isOrder: Bool
   private let hasSeveralKeys: Bool
-  /// By number; only among several keys, for which no one order is looked for.
+  /// By number; only among several keys, for which no order is drawn.
   private let stale: Set<Int>
   /// Among several keys without a stale read: one of the operations that no order of its own key explains.
   package let unexplained: ClientOperation?

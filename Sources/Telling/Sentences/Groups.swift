@@ -30,8 +30,8 @@ struct GroupsStall: Headline, Remark {
       blow.outage.map { "\(words.name($0.node)) \(words.falls($0)): " } ?? blow.cut.map { _ in "The network is cut: " }
       ?? blow.disk.map { words.told($0) + ": " }
     let plain = "\(subject(words)) cannot \(words.commit.many)\(length)"
-    let amid = awaitsOtherFault ? "Several faults: " : cause
-    return [namesCause ? amid.map { $0 + plain } : nil, Wording.capitalised(plain)].compactMap { $0 }
+    let opening = awaitsOtherFault ? "Several faults: " : cause
+    return [namesCause ? opening.map { $0 + plain } : nil, Wording.capitalised(plain)].compactMap { $0 }
   }
 
   /// The cause is worth a longer line.
