@@ -104,7 +104,7 @@ extension NaiveChecks {
         let key = request.text("key") ?? ""
         let text =
           request.text("function") == "delete" ? "the deletion of \(key)" : "\(key)=\(request.text("value") ?? "")"
-        return request.time == claim["at_us"].number && text == claim["text"].text
+        return request.time == claim["at_us"].number && [text, request.text("text")].contains(claim["text"].text)
           && run.events("response").contains {
             $0.number("number") == request.number("number") && $0.fields["succeeded"].flag
           }

@@ -90,7 +90,7 @@ package struct KeyHistory: Hashable, Sendable {
       var change = Change(at: event.time, contents: contents, cause: cause)
       change.request = request.map { timeline.events[$0].label }
       if let request { mishaps?.results[request] = contents }
-      if mishaps != nil { change.source = Self.source(ofLearned: index, in: timeline) }
+      if mishaps != nil { change.source = histories[place].source(of: change, learned: index, in: timeline) }
       histories[place].apply(change, at: event.node, until: facts.end)
     }
     guard let mishaps else { return histories }
@@ -120,12 +120,20 @@ package struct KeyHistory: Hashable, Sendable {
     }
   }
 
-  private static func source(ofLearned index: Int, in timeline: Timeline) -> NodeID? {
+  /// Who coordinates a read learns as the last answer comes, which need not be the one that has the news.
+  private func source(of change: Change, learned index: Int, in timeline: Timeline) -> NodeID? {
     let event = timeline.events[index]
     guard let arrival = timeline.events[..<index].last, arrival.kind == .receive, arrival.node == event.node,
       arrival.time == event.time, case let message = timeline.message(arrival.message), message.messageClass != .append
     else { return nil }
-    return message.source
+    let old = contents[self.change(of: event.node, by: event.time)?.contents ?? 0].values
+    let news = contents[change.contents].values.filter { !old.contains($0) }
+    func hasHad(_ node: NodeID) -> Bool {
+      changes[Int(node.index)]?.contains { contents[$0.contents].values.contains(where: news.contains) } == true
+    }
+    guard !news.isEmpty, keepers.contains(message.source), !hasHad(message.source) else { return message.source }
+    return timeline.events[..<index].reversed().lazy.filter { $0.kind == .receive && $0.node == event.node }
+      .prefix(keepers.count).map { timeline.message($0.message).source }.first(where: hasHad)
   }
 
   private init(_ key: LabelID, keepers: [NodeID], until end: Instant) {

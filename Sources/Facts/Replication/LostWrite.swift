@@ -2,7 +2,7 @@ public import Timelines
 
 /// An acknowledged write of a replicated store that nobody holds at the end, and that no write superseded which knew of it.
 public struct LostWrite: Hashable, Sendable {
-  /// "x=2", "the deletion of x".
+  /// "x=2", "the deletion of x"; of a counter or a set in the words of the client: "n+=5".
   public var text: String
   /// The key that it wrote.
   public var key: String
@@ -22,23 +22,25 @@ public struct LostWrite: Hashable, Sendable {
 
   /// All of a run, in the order in which they were taken. O(events), and as good as nothing where the last writer never wins and
   /// no replica forgets.
-  public static func all(in timeline: Timeline) -> [LostWrite] {
+  public static func all(in timeline: Timeline) -> [LostWrite] { all(in: timeline, by: timeline.header.end) }
+
+  /// Those that are gone by an instant: before the end of the run, no message on its way may have them either.
+  static func all(in timeline: Timeline, by end: Instant) -> [LostWrite] {
     let canLose = timeline.events.indices.contains {
       timeline.winner(ofNote: $0) != nil || timeline.isWipe($0)
         || timeline.key(ofEvent: $0, thatIs: .lost) ?? timeline.key(ofEvent: $0, thatIs: .reverted) != nil
     }
     guard canLose else { return [] }
     var replay = WriteReplay(timeline)
-    for index in timeline.events.indices { replay.absorb(index) }
-    return replay.losses
+    let isWhole = end >= timeline.header.end
+    for index in timeline.events.indices where isWhole || timeline.events[index].time <= end { replay.absorb(index) }
+    return replay.losses(sparingThoseUnderWay: !isWhole)
   }
 }
 
 extension RunFacts {
-  /// Those given up in what is seen. That nobody holds a write in the end is known only of a run that is seen to its end.
-  package var lostWrites: [LostWrite] {
-    end < header.end ? [] : LostWrite.all(in: timeline).filter { $0.givenUp >= begin }
-  }
+  /// Those given up in what is seen.
+  package var lostWrites: [LostWrite] { LostWrite.all(in: timeline, by: end).filter { $0.givenUp >= begin } }
 }
 
 extension LostWrite: Fact {
@@ -53,12 +55,14 @@ extension LostWrite: Fact {
   }
 }
 
-/// Follows the values of registers from replica to replica, by what the timeline says of a run of the store: which write
-/// each replica has heard of, and which of them it still holds. Sets and counters lose nothing by any policy.
+/// Follows writes from replica to replica, by what the timeline says of a run of the store: which write
+/// each replica has heard of, and which of them it still holds. Sets and counters lose nothing by any policy, only with its last copy.
 private struct WriteReplay {
   private struct Write {
     var text: String
     var key: String
+    /// As notes say it.
+    var value: String
     var node: NodeID
     var at: Instant
     var isAcknowledged = false
@@ -76,8 +80,10 @@ private struct WriteReplay {
   private var replicas: [[String: Holding]]
   /// What each message with records carries: what its sender held when it sent it.
   private var cargo: [MessageID: [String: Holding]] = [:]
-  /// By node, the register that its last request writes, and the number of the request.
-  private var asked: [(key: String, value: String, number: Int)?]
+  /// Those of them that have neither arrived nor been lost.
+  private var underWay: Set<MessageID> = []
+  /// By node, the event of the request that it is taking up.
+  private var asked: [Int?]
   /// By request, its write.
   private var requests: [Int: Int] = [:]
   /// Where a write was given up first, and for which.
@@ -100,7 +106,7 @@ private struct WriteReplay {
     guard event.node != .network else { return }
     let node = Int(event.node.index)
     switch event.kind {
-    case .request: asked[node] = register(index).map { ($0, $1, event.number) }
+    case .request: asked[node] = index
     case .response:
       if event.succeeded, let write = requests[event.number] { writes[write].isAcknowledged = true }
       asked[node] = nil
@@ -108,12 +114,16 @@ private struct WriteReplay {
       let key = timeline.text(event.label)
       if index > 0, timeline.key(ofEvent: index - 1, thatIs: .reverted) == event.label {
         fallBack(to: past[node][key]?.last { $0.version == event.number }?.holding, under: key, event)
-      } else if let request = asked[node], request.key == key {
-        write(request.value, under: key, request.number, event)
+      } else if let request = asked[node], timeline.key(ofEvent: request) == event.label {
+        write(asRequested: request, event)
       }
       remember(key, at: node, as: event.number)
-    case .send: cargo[event.message] = records(in: event.message, of: node)
+    case .send:
+      cargo[event.message] = records(in: event.message, of: node)
+      if cargo[event.message] != nil { underWay.insert(event.message) }
+    case .drop: underWay.remove(event.message)
     case .receive:
+      underWay.remove(event.message)
       for (key, carried) in cargo[event.message] ?? [:] { merge(carried, under: key, at: node) }
     case .note where timeline.isWipe(index):
       for key in replicas[node].keys { fallBack(to: nil, under: key, event, isWiped: true) }
@@ -125,10 +135,9 @@ private struct WriteReplay {
   }
 
   /// The acknowledged writes that nobody holds any more and that none superseded which knew of them.
-  var losses: [LostWrite] {
-    let held = replicas.reduce(into: Set<Int>()) { held, replica in
-      for holding in replica.values { held.formUnion(holding.live) }
-    }
+  func losses(sparingThoseUnderWay: Bool) -> [LostWrite] {
+    let places = replicas + (sparingThoseUnderWay ? underWay.compactMap { cargo[$0] } : [])
+    let held = Set(places.flatMap { $0.values.flatMap(\.live) })
     return writes.indices.compactMap { number in
       let write = writes[number]
       guard write.isAcknowledged, !write.isSuperseded, !held.contains(number), let loss = givenUp[number] else {
@@ -142,31 +151,28 @@ private struct WriteReplay {
 
   // MARK: Steps
 
-  /// The key and the value that a request gives a register; nil for all other requests.
-  private func register(_ request: Int) -> (String, String)? {
-    guard let function = timeline.function(ofEvent: request), let key = timeline.key(ofEvent: request) else {
-      return nil
+  /// A value or a deletion takes the place of all that the replica holds, the removal of an element that of its additions, and what else
+  /// counters and sets are asked for stands beside the rest.
+  private mutating func write(asRequested request: Int, _ event: Event) {
+    let (node, key) = (Int(event.node.index), timeline.text(event.label))
+    let function = timeline.function(ofEvent: request).map(timeline.text)
+    let value = function == "delete" ? "deleted" : timeline.value(ofEvent: request).map(timeline.text) ?? ""
+    var holding = replicas[node][key] ?? Holding()
+    let (text, replaced): (String, Set<Int>)
+    switch function {
+    case "write": (text, replaced) = ("\(key)=\(value)", holding.live)
+    case "delete": (text, replaced) = ("the deletion of \(key)", holding.live)
+    case "increment", "add", "remove":
+      text = timeline.text(timeline.events[request].label)
+      replaced = holding.live.filter { function != "increment" && writes[$0].value == value }
+    default: return
     }
-    switch timeline.text(function) {
-    case "write": return (timeline.text(key), timeline.value(ofEvent: request).map { timeline.text($0) } ?? "")
-    case "delete": return (timeline.text(key), "deleted")
-    default: return nil
-    }
+    for old in replaced { writes[old].isSuperseded = true }
+    holding.known.insert(writes.count)
+    holding.live = holding.live.subtracting(replaced).union([writes.count])
+    (replicas[node][key], requests[timeline.events[request].number]) = (holding, writes.count)
+    writes.append(Write(text: text, key: key, value: value, node: event.node, at: event.time))
   }
-
-  private mutating func write(_ value: String, under key: String, _ number: Int, _ event: Event) {
-    let node = Int(event.node.index)
-    for old in replicas[node][key]?.live ?? [] { writes[old].isSuperseded = true }
-    let text = value == "deleted" ? "the deletion of \(key)" : "\(key)=\(value)"
-    writes.append(Write(text: text, key: key, node: event.node, at: event.time))
-    replicas[node][key, default: Holding()].known.insert(writes.count - 1)
-    replicas[node][key]?.live = [writes.count - 1]
-    values.append(value)
-    requests[number] = writes.count - 1
-  }
-
-  /// By write, its value as notes say it.
-  private var values: [String] = []
 
   /// A write stays unless the other side has heard of it and no longer holds it.
   private mutating func merge(_ carried: Holding, under key: String, at node: Int) {
@@ -184,7 +190,7 @@ private struct WriteReplay {
     let kept = timeline.text(winner)
     let node = Int(event.node.index)
     guard let live = replicas[node][key]?.live, live.count > 1 else { return }
-    for write in live where values[write] != kept {
+    for write in live where writes[write].value != kept {
       replicas[node][key]?.live.remove(write)
       if givenUp[write] == nil { givenUp[write] = (event.time, event.node, kept, false) }
     }
