@@ -80,6 +80,20 @@ extension FigureOptions {
   /// Those of the remarks that are printed: the author's in any case.
   func printed(_ remarks: [Callout]) -> [Callout] { remarks.filter { callouts || $0.isAuthors } }
 
+  /// The same with a window round what `matters`, and round the author's notes, where none is given and that is less than a tenth of a
+  /// long run: for figures that cannot tear their axis.
+  func narrowed(to matters: [Instant], of facts: RunFacts) -> FigureOptions {
+    let instants = matters + facts.notes.map(\.at)
+    guard from == nil, to == nil, !facts.header.isOrder, facts.end >= .seconds(20), !matters.isEmpty,
+      let first = instants.min(),
+      let last = instants.max(), first < last, (last - first) * 10 < facts.end - .zero
+    else { return self }
+    let margin = Elapsed(microseconds: (last - first).microseconds / 8 + 1)
+    var options = self
+    (options.from, options.to) = (max(.zero, first - margin), min(facts.end, last + margin))
+    return options
+  }
+
   /// Whether no time and no node of the run is left out.
   func isOfWhole(_ facts: RunFacts) -> Bool {
     (from ?? .zero) <= .zero && (to ?? at ?? facts.end) >= facts.end

@@ -122,8 +122,8 @@ private struct ChainPicture {
     let named = (piles + seen.filter { !piles.contains($0) }).filter {
       drawName(of: $0, from: top, beside: passing, taken: &taken, on: &canvas)
     }
-    let step = TickStep.fitting(scale: scale, spacing: 64, upTo: facts.end)
-    canvas.drawTimeAxis(step, facts.begin...facts.end, from: plot.start, to: plot.end, y: bottom + 34, at: x)
+    canvas.drawTimeAxis(
+      of: facts, facts.begin...facts.end, across: plot.start...max(plot.start, plot.end), scale: scale, y: bottom + 34)
     let y = drawRemarks(page, from: bottom + 80, on: &canvas)
     let end = page.drawLegend(
       legend(canvas.theme) + leftOut(seen.count - named.count, isPiled: named.contains(where: piles.contains)), from: y,

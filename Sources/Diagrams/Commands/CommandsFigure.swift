@@ -15,7 +15,8 @@ enum CommandsFigure {
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
   ) throws(DiagramError) -> Scene {
     guard options.width >= narrowest else { throw .tooNarrow(width: options.width, minimum: narrowest) }
-    let seen = options.window(of: facts)
+    let waits = Episodes(of: facts).commandFates().flatMap { [$0.begun, $0.over ?? facts.end] }
+    let seen = options.narrowed(to: waits, of: facts).window(of: facts)
     guard seen.begin < seen.end else { throw .emptyWindow(from: seen.begin, to: seen.end, end: facts.end) }
     let fates = Episodes(of: seen).commandFates()
     guard !fates.isEmpty else {
@@ -80,7 +81,8 @@ private struct CommandsPicture {
     for (row, fate) in fates.enumerated() {
       draw(fate, y: top + (Double(row) + 0.5) * Self.rowHeight, on: &canvas)
     }
-    drawAxis(at: bottom + 4, on: &canvas)
+    canvas.drawTimeAxis(
+      of: facts, facts.begin...facts.end, across: plot.start...max(plot.start, plot.end), scale: scale, y: bottom + 4)
     let end = page.drawLegend(legend(canvas.theme), from: bottom + 40, on: &canvas)
     var scene = Scene(width: options.width, height: end.rounded(.up), background: options.theme.paper)
     scene.items = canvas.items
@@ -151,11 +153,6 @@ private struct CommandsPicture {
     for stretch in all.singles {
       canvas.fill(.rect(area(stretch)), canvas.theme.panel, Tag(.panel, style: "no leader"), in: .ground)
     }
-  }
-
-  private func drawAxis(at y: Double, on canvas: inout Canvas) {
-    let step = TickStep.fitting(scale: scale, spacing: 64, upTo: facts.end)
-    canvas.drawTimeAxis(step, facts.begin...facts.end, from: plot.start, to: plot.end, y: y, at: x)
   }
 
   private func findsNodeDown(_ attempt: ClientRequest.Attempt) -> Bool {

@@ -239,8 +239,8 @@ struct GroupRows {
         from: Point(x(change.at), from), to: to, Tag(.connector, style: change.kind.rawValue), on: &canvas)
     }
     let bottom = y + Double(history.groups.count) * Self.cell + 6
-    let step = TickStep.fitting(scale: scale, spacing: 64, upTo: facts.end)
-    canvas.drawTimeAxis(step, facts.begin...facts.end, from: plot.start, to: plot.end, y: bottom, at: x)
+    canvas.drawTimeAxis(
+      of: facts, facts.begin...facts.end, across: plot.start...max(plot.start, plot.end), scale: scale, y: bottom)
     return bottom
   }
 

@@ -16,7 +16,9 @@ enum GroupsFigure {
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
   ) throws(DiagramError) -> Scene {
     guard options.width >= narrowest else { throw .tooNarrow(width: options.width, minimum: narrowest) }
-    let seen = options.seen(of: facts)
+    let stalls = facts.groupHistory?.stalls.flatMap { [$0.stretch.from, $0.stretch.to] } ?? []
+    let isLate = facts.groupHistory?.latestStarts.contains { (($0.at ?? facts.end) - .zero) * 10 > facts.end - .zero }
+    let seen = (isLate == true ? options : options.narrowed(to: stalls, of: facts)).seen(of: facts)
     guard seen.begin < seen.end else { throw .emptyWindow(from: seen.begin, to: seen.end, end: facts.end) }
     guard let history = seen.groupHistory, !history.groups.isEmpty else {
       throw .nothingToShow(figure: "groups", reason: "no node has a role in a group in what is drawn")

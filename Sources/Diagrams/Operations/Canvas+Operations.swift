@@ -86,7 +86,7 @@ extension Canvas {
   /// An entry for each kind of bar that is drawn.
   var outcomeEntries: [Page.LegendEntry] {
     let fates: [(ClientOperation.Outcome, String)] = [
-      (.done, "done"), (.failed, "failed: not done"), (.unknown, "no answer: it may take effect later, or never"),
+      (.done, "done"), (.failed, "failed: not done"), (.unknown, "in doubt: it may take effect later, or never"),
     ]
     return fates.filter { outcome, _ in has(in: .band) { $0.style == "\(outcome)" } }.map { outcome, words in
       Page.LegendEntry(words: words, swatchWidth: 18) { canvas, point in

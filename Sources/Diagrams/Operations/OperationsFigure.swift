@@ -15,6 +15,7 @@ enum OperationsFigure {
   static func scene(
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
   ) throws(DiagramError) -> Scene {
+    let options = options.narrowed(to: facts.operations.flatMap { [$0.invoked, $0.completed ?? facts.end] }, of: facts)
     let (from, to) = (options.from ?? .zero, min(options.to ?? facts.end, facts.end))
     guard from < to || facts.end == .zero else { throw .emptyWindow(from: from, to: to, end: facts.end) }
     let count = facts.operations.count { $0.reaches(into: from...max(from, to), end: facts.end) }

@@ -49,10 +49,7 @@ struct OperationsOverview {
         of: row.client, in: history, isFurther: place > 0 && rows[place - 1].client == row.client, across: plot, y: y)
       draw(row, labels, y: y, on: &canvas)
     }
-    let step = TickStep.fitting(scale: scale, spacing: 64, upTo: window.upperBound)
-    canvas.drawTimeAxis(
-      step.counted(history.facts.header.isOrder), window, from: plot.lowerBound, to: plot.upperBound, y: bottom + 10,
-      at: x)
+    canvas.drawTimeAxis(of: history.facts, window, across: plot, scale: scale, y: bottom + 10)
     return page.drawLegend(
       canvas.outcomeEntries + canvas.instantEntries(history) + canvas.nameKey, from: bottom + 46, on: &canvas)
   }

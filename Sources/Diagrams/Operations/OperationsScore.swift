@@ -236,11 +236,9 @@ struct OperationsScore {
       y += Self.rowHeight
     }
     drawRegister(in: line, below: feet, y: y + 14, on: &canvas)
-    let step = TickStep.fitting(scale: scale, spacing: 64, upTo: history.window.upperBound)
     canvas.drawTimeAxis(
-      step.counted(history.facts.header.isOrder), line, from: across.lowerBound, to: across.upperBound, y: y + 39,
-      name: line == lines[0] ? nil : "line from \(line.lowerBound)"
-    ) { x($0, in: line) }
+      of: history.facts, line, across: across, scale: scale, y: y + 39, upTo: history.window.upperBound,
+      name: line == lines[0] ? nil : "line from \(line.lowerBound)")
     return y + 78
   }
 

@@ -54,7 +54,7 @@ struct StateMachinePicture {
     y = drawBeginnings(from: y, page, on: &canvas)
     let liars = timeline.nodes == facts.timeline.nodes ? Set(facts.liars.map(\.node)) : []
     let shares = ShareRows(timeline, history, liars: liars, page, canvas)
-    y = StateStrip(shares: shares, isOrder: timeline.header.isOrder).draw(from: y + 12, on: &canvas)
+    y = StateStrip(shares: shares, facts: facts).draw(from: y + 12, on: &canvas)
     y = shares.draw(from: y + 22, on: &canvas)
     y = page.drawKey(shares.names.key, from: y, on: &canvas)
     var scene = Scene(width: options.width, height: y.rounded(.up), background: options.theme.paper)

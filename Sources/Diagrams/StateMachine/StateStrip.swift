@@ -6,8 +6,7 @@ import Timelines
 /// The states over time, to scale: a row for each of few nodes, and of many how many were in each.
 struct StateStrip {
   let shares: ShareRows
-  /// Whether no clock timed the run.
-  let isOrder: Bool
+  @Boxed private(set) var facts: RunFacts
 
   private static let mostRows = 12
   private static let stackHeight = 110.0
@@ -24,8 +23,8 @@ struct StateStrip {
     let hasRows = history.stays.count <= Self.mostRows
     shares.drawTitle(hasRows ? "Who was what, and when" : "How many were what, and when", at: top, on: &canvas)
     let y = hasRows ? drawRows(from: top + 20, on: &canvas) : drawStack(from: top + 22, on: &canvas)
-    let step = TickStep.fitting(scale: scale, spacing: 64, upTo: history.window.to).counted(isOrder)
-    canvas.drawTimeAxis(step, history.window.from...history.window.to, from: start, to: end, y: y + 2, at: x)
+    canvas.drawTimeAxis(
+      of: facts, history.window.from...history.window.to, across: start...max(start, end), scale: scale, y: y + 2)
     return y + 24
   }
 
