@@ -1,3 +1,4 @@
+import Dialects
 public import Timelines
 
 /// A step of a protocol that its node has noted and its dialect names, such as a snapshot that is installed.
@@ -23,5 +24,13 @@ extension Milestone: Fact {
       "takes a step",
       [.init("node", .node(node)), .init("at", .time(at)), .init("text", .text(text))]
         + (peer.map { [.init("peer", .node($0))] } ?? []))
+  }
+}
+
+extension RunFacts {
+  /// Whether a step declares a node down that has not crashed or stopped until then. Not to be asked of a window, which lacks earlier outages.
+  package func isWrongVerdict(_ step: Milestone) -> Bool {
+    dialect.milestones[step.rank].declaresDown && step.peer != nil
+      && !outages.contains { $0.node == step.peer && $0.isDown && $0.stretch.from <= step.at }
   }
 }

@@ -63,6 +63,7 @@ enum NaiveMeasures {
       return turns.count == 1
         ? run.end : zip(turns, turns.dropFirst()).reduce(0) { $0 + (serves(run, at: $1.0) ? 0 : $1.1 - $1.0) }
     },
+    "rival-leaders": { run in run.grouped.isEmpty ? max(0, run.leading(at: run.end).count - 1) : nil },
     "still-down": { run in hasRoles(run) && !serves(run, at: run.end - 1) ? 1 : 0 },
     "still-without-writes": { run in run.writer(at: run.end - 1) == nil ? 1 : 0 },
     "ballots": { run in
@@ -145,10 +146,10 @@ enum NaiveMeasures {
     }
   }
 
-  /// Whether a candidate had a vote at first, and has none by now.
+  /// Whether a candidate has no vote by the members that are in force.
   private static func isRemoved(_ stand: NaiveRun.Event, in run: NaiveRun) -> Bool {
-    let lines = [run.events("membership").first, run.changesOfMembers.last { $0.at <= stand.time }?.new]
-    return lines.map { $0?.fields["voters"].texts.contains(stand.node ?? "") } == [true, false]
+    let line = run.changesOfMembers.last { $0.at <= stand.time }?.new ?? run.events("membership").first
+    return line?.fields["voters"].texts.contains(stand.node ?? "") == false
   }
 
   /// Whether a candidate reaches a majority as it stands, without those of whom a loss keeps it from hearing, or who refuse it and vote for nobody.
@@ -271,6 +272,15 @@ enum NaiveMeasures {
       let back = run.events("restart", on: crash.node).first?.time ?? run.end
       return run.events("detect").first { $0.text("suspect") == crash.node && crash.time <= $0.time && $0.time <= back }
         .map { $0.time - crash.time }
+    },
+    "false-deaths": { run in
+      guard run.header["system"].text == "swim" else { return nil }
+      return run.events("note").count { note in
+        note.text("code") == "declares-dead"
+          && !run.events(on: note.text("key") ?? "").contains {
+            ["crash", "stop"].contains($0.kind) && $0.time <= note.time
+          }
+      }
     },
     "lost-blocks": { run in
       guard run.header["system"].text == "nakamoto" else { return nil }

@@ -8,6 +8,8 @@ struct BillsLayout {
   private var canvas: Canvas
   /// By item, its number in each run.
   private let items: [(name: String, counts: [Int])]
+  /// By run: whether it ends before its replicas agree.
+  private let areBounds: [Bool]
 
   private typealias Own = ComparisonMetrics
 
@@ -21,6 +23,7 @@ struct BillsLayout {
     data.numbers.removeAll { ["bytes sent", "hashes compared"].contains($0.name) }
     sheet = ComparisonSheet(data, options, canvas)
     self.canvas = canvas
+    areBounds = data.rows.map { OpenEnd.unfinished.measure.value($0.facts) == 1 }
     let counted: [(name: String, counts: [Int])] = [
       ("tree hashes", stores.map(\.hashesCompared)), ("key digests", stores.map(\.digestsCompared)),
       ("named records", stores.map(\.recordsCrossed)), ("whole stores", stores.map(\.wholes)),
@@ -36,23 +39,22 @@ struct BillsLayout {
     let parameter = canvas.lines(
       of: sheet.data.parameter, size: Metrics.labelSize, weight: .semibold, width: max(widest, 80))
     let left = page.left + max(widest, parameter.isEmpty ? 0 : 80) + 22
-    let width = (page.right - left + Own.gap) / Double(items.count)
+    let widths = columnWidths(in: page.right - left + Own.gap)
+    let lefts = widths.reduce(into: [left]) { $0.append($0[$0.count - 1] + $1) }
     let heads =
       [parameter]
-      + items.map { canvas.lines(of: $0.name, size: Metrics.labelSize, weight: .semibold, width: width - 8) }
+      + zip(items, widths).map { canvas.lines(of: $0.name, size: Metrics.labelSize, weight: .semibold, width: $1 - 8) }
     for (column, head) in heads.enumerated() {
       canvas.text(
         lines: head, size: Metrics.labelSize, leading: 15, weight: .semibold, color: theme.ink,
-        at: Point(column == 0 ? page.left : left + width * Double(column - 1), y), Tag(.label, style: "head"))
+        at: Point(column == 0 ? page.left : lefts[column - 1], y), Tag(.label, style: "head"))
     }
     y += 15 * Double(heads.map(\.count).max() ?? 1) - 6
     for (row, label) in labels.enumerated() {
       canvas.stroke(.line(Point(page.left, y), Point(page.right, y)), theme.hair, width: 1, Tag(.grid), in: .ground)
-      let isBound = OpenEnd.unfinished.measure.value(sheet.data.rows[row].facts) == 1
       for (column, item) in items.enumerated() {
         drawBar(
-          item.counts[row], isBound: isBound, of: item.counts.max() ?? 0, at: Point(left + width * Double(column), y),
-          width - Own.gap)
+          item.counts[row], row, of: item.counts.max() ?? 0, at: Point(lefts[column], y), widths[column] - Own.gap)
       }
       y = max(y + 46, sheet.draw(label: label, at: Point(page.left, y + 28), on: &canvas) + 14)
     }
@@ -67,11 +69,30 @@ struct BillsLayout {
     return sheet.finish(canvas, height: y + 6, [])
   }
 
-  /// The number, and below it its bar. It `isBound` where the run ends before its replicas agree.
-  private mutating func drawBar(_ count: Int, isBound: Bool, of most: Int, at corner: Point, _ width: Double) {
+  /// Each with the gap after it. They are equal as long as every number has room; else each has what it needs, and a like part of the rest.
+  private func columnWidths(in room: Double) -> [Double] {
+    let needs = items.map { item in
+      let numbers = item.counts.indices.map {
+        [TextRun(words(item.counts[$0], $0), weight: .medium, color: canvas.theme.ink)]
+      }
+      let widths =
+        numbers.map { canvas.extent($0, size: Own.numberSize, tabular: true).width }
+        + item.name.split(separator: " ").map { canvas.width(String($0), size: Metrics.labelSize, weight: .semibold) }
+      return (widths.max() ?? 0) + Own.gap
+    }
+    let (equal, rest) = (room / Double(items.count), (room - needs.reduce(0, +)) / Double(items.count))
+    return needs.allSatisfy { $0 <= equal } ? needs.map { _ in equal } : needs.map { $0 + rest }
+  }
+
+  private func words(_ count: Int, _ row: Int) -> String {
+    (areBounds[row] && count > 0 ? "≥ " : "") + count.formattedWithSeparators
+  }
+
+  /// The number, and below it its bar.
+  private mutating func drawBar(_ count: Int, _ row: Int, of most: Int, at corner: Point, _ width: Double) {
     let theme = canvas.theme
     canvas.text(
-      (isBound && count > 0 ? "≥ " : "") + count.formattedWithSeparators, size: Own.numberSize,
+      words(count, row), size: Own.numberSize,
       weight: count > 0 ? .medium : .regular,
       color: count > 0 ? theme.ink : theme.muted, at: corner + Point(0, 20), tabular: true, Tag(.barText))
     guard count > 0 else { return }

@@ -313,6 +313,6 @@ struct CompactRun {
     let half = max(2.5, ribbon)
     canvas.stroke(
       .line(axes.point(along: along, across: across - half), axes.point(along: along, across: across + half)),
-      canvas.theme.rule, width: 1.4, Tag(.lane, node: name, style: "end"), in: .lane)
+      canvas.theme.muted, width: 1.4, Tag(.lane, node: name, style: "end"), in: .lane)
   }
 }

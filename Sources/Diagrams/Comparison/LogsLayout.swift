@@ -3,8 +3,8 @@ import Facts
 import Scenes
 import Timelines
 
-/// The logs of several runs at one distance from their zeros: a grid for each, with the cells that differ from the first
-/// run accented.
+/// The logs of several runs at one distance from their zeros: a grid for each, with the cells accented in which
+/// they do not all agree.
 struct LogsLayout {
   let sheet: ComparisonSheet
   var canvas: Canvas
@@ -100,7 +100,7 @@ struct LogsLayout {
   /// The first index at which any lane holds different things; beyond the end when none.
   private var firstDifferent: Int {
     (1...max(longest, 1)).first { index in
-      sheet.shownLanes.contains { lane in logs.indices.contains { isDifferent(lane, index, in: $0) } }
+      sheet.shownLanes.contains { isDifferent($0, index) }
     } ?? longest + 1
   }
 
@@ -110,10 +110,9 @@ struct LogsLayout {
     return index <= log.count ? log[index - 1] : nil
   }
 
-  /// Whether a run holds something else than the first run, compared by term and words; the first run is compared with all.
-  private func isDifferent(_ lane: Int, _ index: Int, in row: Int) -> Bool {
-    let others = row == 0 ? Array(logs.indices.dropFirst()) : [0]
-    return others.contains { content(lane, index, in: $0) != content(lane, index, in: row) }
+  /// Whether two runs hold different things, compared by term and words.
+  private func isDifferent(_ lane: Int, _ index: Int) -> Bool {
+    Set(logs.indices.map { content(lane, index, in: $0) }).count > 1
   }
 
   private func content(_ lane: Int, _ index: Int, in row: Int) -> String {
@@ -153,7 +152,7 @@ struct LogsLayout {
       }
       for index in columns.shown {
         let rect = Rect(minX: x(index) + 1, minY: y, maxX: x(index) + columns.cell - 1, maxY: y + Self.cellHeight)
-        draw(cell(real, index, in: row), isDifferent: isDifferent(real, index, in: row), row, rect)
+        draw(cell(real, index, in: row), isDifferent: isDifferent(real, index), row, rect)
       }
       let committed = logs[row].commits[Int(node.index)]
       if columns.shown.contains(committed) { drawCommit(at: x(committed) + columns.cell, from: y - 3) }
@@ -205,7 +204,7 @@ struct LogsLayout {
     let isOne = Set(zip(sheet.data.rows, logs).map { $1.at - $0.run.zero }).count == 1
     let moment = isOne ? "At \(at)" : "At the end"
     let different = sheet.shownLanes.filter { lane in
-      (1...max(longest, 1)).contains { index in logs.indices.contains { isDifferent(lane, index, in: $0) } }
+      (1...max(longest, 1)).contains { isDifferent(lane, $0) }
     }
     let names = different.compactMap { lane in
       sheet.data.matching.lanes[lane].enumerated().lazy.compactMap { row, node in

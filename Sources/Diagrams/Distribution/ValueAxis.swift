@@ -192,6 +192,11 @@ struct ValueAxis {
 
   /// A value in words: "423 ms", "12,345".
   func words(_ value: Int64) -> String {
-    unit == .time && value != 0 ? Elapsed(microseconds: value).description : value.formattedWithSeparators
+    guard unit == .time, value != 0 else { return value.formattedWithSeparators }
+    // An axis that begins far from zero tells apart what three digits do not.
+    guard case .linear(let low, let high, _) = scale, low > 4 * (high - low) else {
+      return Elapsed(microseconds: value).description
+    }
+    return Elapsed(microseconds: value).text(within: Elapsed(microseconds: (high - low) / 20))
   }
 }

@@ -52,6 +52,9 @@ extension MeasureCatalog {
       let first = facts.detections.first { $0.suspect == crash.node && crash.stretch.covers($0.at) }
       return first.map { ($0.at - crash.stretch.from).microseconds }
     }.about(.suspicions),
+    .counting("false-deaths", "times that a node declares another one dead which has not been down") { facts in
+      facts.tells(of: .verdicts) ? facts.milestones.count { $0.at >= facts.zero && facts.isWrongVerdict($0) } : nil
+    }.about(.verdicts),
     .counting("lost-blocks", "blocks that no running node holds, nor one that is down with a chain as long") { facts in
       facts.countOfChain { $0.blocks.count { $0.fate == .lost && $0.found >= facts.zero } }
     }.about(.chains),

@@ -5,6 +5,9 @@ extension MeasureCatalog {
   /// What only comparisons count, because it concerns few scenarios.
   public static let ofComparisons: [Measure] = [
     .counting("terms-led-twice", "terms in which more than one node led") { $0.doublyLedTerms.count },
+    .counting("rival-leaders", "nodes that lead at the end beside the first, and are not paused") { facts in
+      facts.hasGroups ? nil : facts.overlaps.last.map { $0.stretch.isOpen ? $0.leaders.count - 1 : 0 } ?? 0
+    }.about(.leaders),
     .timing("time-without-writes", "how long no write could commit, in all, whoever led") { facts in
       guard facts.hasRoles, facts.dialect.capabilities.hasVotes else { return nil }
       return facts.withoutWrites.reduce(0) { $0 + $1.length.microseconds }

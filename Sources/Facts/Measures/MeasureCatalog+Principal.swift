@@ -1,6 +1,6 @@
 extension MeasureCatalog {
   /// What matters more than any time, wherever cases differ in it.
-  private static let gravest = ["violations", "lost-writes", "stale-reads", "aborts", "detections"]
+  private static let gravest = ["violations", "lost-writes", "stale-reads", "aborts", "false-deaths", "detections"]
 
   /// Each kind of system has its own: the first of these of which any run has a value.
   private static let usual = [

@@ -17,6 +17,7 @@ enum Subject {
   case oneItem
   case accusations
   case suspicions
+  case verdicts
   case chains
 }
 
@@ -49,6 +50,7 @@ extension RunFacts {
     case .registers: capabilities.has(.registers) && !requests.isEmpty
     case .chains: capabilities.has(.chain)
     case .suspicions: !detections.isEmpty
+    case .verdicts: !isImported && dialect.milestones.contains(where: \.declaresDown)
     case .clients: !requests.isEmpty
     case .clientsUnderFaults: ServiceRecord(of: self) != nil
     case .news: !spreads.isEmpty && replication == nil

@@ -124,6 +124,15 @@ public struct ComparedNumber: Sendable {
     return told.map(\.number)
   }
 
+  /// The harms that every run has. A table of differences would not tell of them, or only of how much more one run has.
+  static func shared(by facts: [RunFacts], labels: [String]) -> [ComparedValues] {
+    let harms = ["violations", "lost-writes", "stale-reads", "false-deaths", "rival-leaders"]
+    return measures.filter { harms.contains($0.name) && facts.allSatisfy($0.isTold) }.compactMap { measure in
+      let values = facts.map(measure.value)
+      return values.allSatisfy { $0 ?? 0 > 0 } ? ComparedValues(measure, labels, values) : nil
+    }
+  }
+
   /// What the cases of which these are runs are compared by in place of `measure`, which may flatter some of their systems.
   ///
   /// - Parameter facts: since the zero of each of the `whole` runs.
@@ -184,7 +193,7 @@ public struct ComparedNumber: Sendable {
     compared = ComparedValues(measure, labels, zip(facts, isTold).map { $1 ? measure.value($0) : nil })
     isCutShort = zip(facts, isTold).map { $1 && measure.isCutShort(in: $0) }
     ranges = zip(facts, isCutShort).map {
-      $1 || !measure.isTold(by: $0) ? nil : Wording.roughLength(inAll: Self.stretches(of: measure, in: $0))
+      $1 || !measure.isTold(by: $0) ? nil : Self.range(of: measure, in: $0)
     }
     let exact = zip(compared.values, isCutShort).map { value, isBound in
       value.map { (isBound ? "≥ " : "") + measure.text($0) }
@@ -193,11 +202,21 @@ public struct ComparedNumber: Sendable {
     words = zip(zip(ranges, exact), absences).map { $0.0 ?? $0.1 ?? $1 }
   }
 
+  /// Nil where logs leave no more than a tenth of it open.
+  private static func range(of measure: Measure, in facts: RunFacts) -> String? {
+    guard measure.name == "longest-without-leader", let longest = facts.leaderless.max(by: { $0.length < $1.length })
+    else { return Wording.roughLength(inAll: stretches(of: measure, in: facts)) }
+    // Another one may have been longer than that which seems the longest.
+    let bounds = facts.leaderless.map(\.lengths)
+    let (least, most) = (bounds.map(\.lowerBound).max() ?? .zero, bounds.map(\.upperBound).max() ?? .zero)
+    guard most > longest.lengths.upperBound else { return Wording.roughLength(inAll: [longest]) }
+    return (most - least) * 10 > longest.length ? Wording.length(longest.length, within: least...most) : nil
+  }
+
   /// Those of which a measure is the sum; none for other measures.
   private static func stretches(of measure: Measure, in facts: RunFacts) -> [Stretch] {
     switch measure.name {
     case "time-without-leader": facts.leaderless
-    case "longest-without-leader": facts.leaderless.max { $0.length < $1.length }.map { [$0] } ?? []
     case "time-without-writes": facts.withoutWrites
     default: []
     }
@@ -206,7 +225,9 @@ public struct ComparedNumber: Sendable {
   /// The names of all numbers that a comparison can have.
   public static var names: [String] { measures.map(\.name) }
 
-  private static let grave = ["violations", "terms-led-twice", "lost-writes", "stale-reads", "detections", "refused"]
+  private static let grave = [
+    "violations", "terms-led-twice", "lost-writes", "stale-reads", "false-deaths", "detections", "refused",
+  ]
   private static let marked = [
     "longest-without-service", "elections", "split-votes", "ballots", "time-without-writes", "downtime",
     "time-without-leader",

@@ -158,7 +158,7 @@ public struct ComparedRuns: Sendable {
     for (index, name) in shared.enumerated() where !shared[..<index].contains(name) {
       sentences.append(stories[0].words.told(name))
     }
-    sentences += settings.map(\.title)
+    sentences += settings.map(\.title) + sharedHarms.map(\.title)
     if let zero { sentences.append(Wording.origin(zero)) }
     return sentences.filter { !$0.isEmpty }.joined(separator: " ")
   }
@@ -185,6 +185,14 @@ public struct ComparedRuns: Sendable {
     return (sources.sharedNetwork + differing.prefix(3)).map { SettingOfEachRun(setting: $0) }
   }
 
+  /// But for that which the headline tells; none for a single run, which has its own.
+  private var sharedHarms: [HarmsOfAllRuns] {
+    guard runs.count > 1 else { return [] }
+    let told = headlineNumber
+    let harms = ComparedNumber.shared(by: facts, labels: names).filter { $0.measure.title != told }
+    return harms.isEmpty ? [] : [HarmsOfAllRuns(harms: harms)]
+  }
+
   private var about: RunsAbout { RunsAbout(summaries: stories.map { $0.summary() }, source: sources.shared) }
 
   /// For readers who cannot see the picture.
@@ -193,7 +201,7 @@ public struct ComparedRuns: Sendable {
     for index in runs.indices where divergence(of: index) != nil {
       sentences.append("\(labels[index]): \(remark(on: index)).")
     }
-    return (sentences + told.map(\.title)).joined(separator: " ")
+    return (sentences + sharedHarms.map(\.title) + told.map(\.title)).joined(separator: " ")
   }
 
   /// The numbers that the description gives.
@@ -210,7 +218,7 @@ public struct ComparedRuns: Sendable {
   package func summary(of index: Int) -> any Sentence { stories[index].summary() }
 
   /// All that is said of the runs together, but for the headline.
-  package var sentences: [any Sentence] { [about] + settings + told }
+  package var sentences: [any Sentence] { [about] + settings + sharedHarms + told }
 
   // MARK: Divergence
 

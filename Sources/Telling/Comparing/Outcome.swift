@@ -85,7 +85,9 @@ extension AlignedRun {
     // Where a leader falls or the network is cut, what matters is who follows.
     let outage = facts.outages.first { $0.ledTerm != nil && $0.stretch.from >= zero }?.stretch
     let fall = (outage ?? facts.cuts.first { $0.stretch.from >= zero }?.stretch).map { Instant.zero + ($0.from - zero) }
-    let successor = fall.flatMap { fall in leads.first { $0.stretch.from > fall } }
+    // A leader that loses its followers steps down, and does not fall.
+    let vacancy = facts.faults.isEmpty ? nil : facts.leaderless.first { !$0.isStartUp && $0.from > .zero }?.from
+    let successor = (fall ?? vacancy).flatMap { fall in leads.first { $0.stretch.from > fall } }
     guard let leadership = successor ?? leads.first(where: { $0.stretch.from > Instant.zero }) else { return nil }
     let at = leadership.stretch.from - Instant.zero
     let tried = facts.elections.count { $0.start - zero <= at && $0.term <= leadership.term }

@@ -123,6 +123,18 @@ struct SettingOfEachRun: TableSentence {
   }
 }
 
+/// "Both runs lose data", "All three runs break a rule and have stale reads."
+struct HarmsOfAllRuns: TableSentence {
+  /// One at least.
+  let harms: [ComparedValues]
+
+  var wordings: [String] {
+    let count = harms[0].values.count
+    let deeds = harms.compactMap { MeasureWords($0.measure).having(count) }
+    return ["\(count == 2 ? "Both runs" : Wording.capitalised(Wording.all(count, "run"))) \(Wording.join(deeds))."]
+  }
+}
+
 /// "Elections: two and three."
 struct NumberOfEachRun: TableSentence {
   let number: ComparedValues

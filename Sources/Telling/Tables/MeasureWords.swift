@@ -161,6 +161,11 @@ struct MeasureWords: Sendable {
       "spreading run", "spreading runs", deed: ("ends while news spreads", "end while news spreads")),
     "at-rest": count("run at rest", "runs at rest", deed: ("comes to rest", "come to rest")),
     "aborts": count("abort", "aborts", deed: ("aborts", "abort")),
+    "false-deaths": count(
+      "false death", "false deaths", deed: ("declares a live node dead", "declare a live node dead")),
+    "rival-leaders": count(
+      "rival leader at the end", "rival leaders at the end", deed: ("ends with rival leaders", "end with rival leaders")
+    ),
     "detections": count("detection", "detections"),
     "time-apart": time(
       "are apart for at most", "are apart for", brief: "apart", less: "shortens the time apart",
