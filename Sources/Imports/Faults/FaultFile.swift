@@ -107,6 +107,7 @@ struct FaultFile {
       guard let name = entry.text("node") else { throw error(entry.line, "no node", "the key node beside \(action)") }
       let node = try node(name, entry, session)
       let signal = entry.text("signal") ?? (action == "signal" ? "" : action)
+      if action == "exited", entry.text("rc") == "0" { pendingStops[node] = (time, source) }
       lifecycle(action, signal, node, time, source, &session)
     case "partition":
       guard let groups = entry.raw("groups") else {

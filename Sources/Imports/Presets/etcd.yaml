@@ -37,7 +37,7 @@ dialect:
     ways:
       - {from: follower, to: candidate, cause: times out, unless: pre-candidate}
       - {from: follower, to: pre-candidate, cause: times out}
-      - {from: pre-candidate, to: pre-candidate, cause: times out again}
+      # Pre-votes that are asked for again change no state, and are not read: that way must not be drawn as one that was not taken.
       - {from: pre-candidate, to: candidate, cause: "{pre-votes} of a majority"}
       - {from: pre-candidate, to: follower, cause: "hears of {a leader}"}
       - {from: candidate, to: pre-candidate, cause: times out again}
