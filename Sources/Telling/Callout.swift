@@ -61,7 +61,9 @@ public struct Callout: Hashable, Sendable {
   static let limit = 120
 
   init(_ draft: Draft, in words: Wording, limit: Int = Self.limit) {
-    let text = words.opened(draft.sentence.told(in: words)).clipped(to: limit)
+    let whole = words.opened(draft.sentence.told(in: words))
+    // No sentence of an author is left out: a note that is too long ends in an ellipsis.
+    let text = draft.sentence is AuthorNotes ? whole : whole.clipped(to: limit)
     self.init(at: draft.at, node: draft.node, text: text, weight: draft.weight)
     (backsHeadline, tellsSending) = (draft.backsHeadline, draft.sentence is Sends)
     isRoutine = draft.isRoutine

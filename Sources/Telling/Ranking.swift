@@ -35,6 +35,8 @@ public enum Lesson: String, CaseIterable, Sendable {
   case failedElections = "failed elections"
   /// Leaders fell and the network was cut so often that no single episode is the lesson.
   case severalLessons = "several lessons"
+  /// Where nobody keeps a log, faults leave a request without any answer.
+  case leftWaiting = "left waiting"
   /// A step that the dialect holds to be what its protocol is for.
   case milestone
   /// A command that a client had asked for was overwritten.

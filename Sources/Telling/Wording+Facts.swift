@@ -169,8 +169,10 @@ extension Wording {
   /// "12 s to 12.3 s of 20 s", "12 s to the end at 20 s": which part of a run is told.
   func part(_ run: Span) -> String {
     if clock != nil { return "\(instant(run.begin)) to \(instant(run.end))" }
-    let end = run.end == run.runEnd ? "the end at \(run.end)" : "\(run.end) of \(run.runEnd)"
-    return "\(run.begin == .zero ? "0" : "\(run.begin)") to \(end)"
+    // Late in a long run, both ends would read the same.
+    let ends = [run.begin, run.end].map { "\(run.begin)" == "\(run.end)" ? instant($0) : "\($0)" }
+    let end = run.end == run.runEnd ? "the end at \(ends[1])" : "\(ends[1]) of \(run.runEnd)"
+    return "\(run.begin == .zero ? "0" : ends[0]) to \(end)"
   }
 
   /// "the start", "400 ms"; "before 12 s" of what began before what is told.
@@ -314,24 +316,6 @@ extension Wording {
     let isLatest = !cuts.contains { !$0.stretch.isOpen && cut.stretch.to < $0.stretch.to && $0.stretch.to <= instant }
     return "the \(cut.provenance == .logged ? "" : "apparent ")heal"
       + (isLatest ? "" : " at \(self.instant(cut.stretch.to))")
-  }
-
-  /// "no write can commit" in these times; "no new write can commit" where answers that were on their way commit one; and "no leader
-  /// has a majority" where a new one gathers its answers from nodes that take turns to be there.
-  func noWrite(in stretches: [Stretch]) -> String {
-    var isOneCommitted = false
-    for stretch in stretches where !isOfLogs {
-      // The edges of a window lie inside the standstill.
-      let first = commitments.partitioningIndex { stretch.isEarlier || $0.at > stretch.from }
-      let inside = commitments[first...].prefix { $0.at < stretch.to || stretch.isOpen }
-      if inside.isEmpty { continue }
-      let values = Set(inside.map(\.value))
-      if requests.contains(where: { values.contains($0.text) && ($0.at > stretch.from || stretch.isEarlier) }) {
-        return "no \(leader.one) has a \(majority)"
-      }
-      isOneCommitted = true
-    }
-    return "no \(isOneCommitted ? "new " : "")write can \(commit.many)"
   }
 
   /// "R = 1", "disk 5 to 15 ms".

@@ -87,15 +87,16 @@ extension NaiveChecks {
     "reads meet writes": { run, claim in
       let all = accesses(in: run)
       let pairs = all.filter { $0.request.text("function") == "read" }.compactMap { read in
-        all.last { write in
+        let before = all.filter { write in
           write.request.text("function") != "read" && write.request.text("key") == read.request.text("key")
             && write.response.time < read.request.time
-        }.map { write in
+        }
+        return before.reversed().filter { $0.response.time >= before.last?.request.time ?? 0 }.map { write in
           (
             write: write.response.time, read: read.response.time,
             shared: read.response.fields["counted"].texts.filter(write.response.fields["counted"].texts.contains)
           )
-        }
+        }.min { $0.shared.count < $1.shared.count }
       }
       let closest = pairs.filter { $0.shared.count == pairs.map(\.shared.count).min() }
       let least = closest.first { $0.read == claim["read_us"].number } ?? closest.first

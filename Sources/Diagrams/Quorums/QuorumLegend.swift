@@ -32,8 +32,9 @@ enum QuorumLegend {
     }
     if tables.contains(where: { !$0.threads.isEmpty }) {
       let which = tables.contains { !$0.threads.isEmpty && $0.threads != $0.words.pair?.shared } ? "one of those " : ""
+      let two = tables.contains(where: \.words.isPairForgetful) ? "whose shared nodes forget" : "that share least"
       entries.append(
-        Page.LegendEntry(words: "\(which)in both of the two that share least", swatchWidth: 18) { canvas, point in
+        Page.LegendEntry(words: "\(which)in both of the two \(two)", swatchWidth: 18) { canvas, point in
           let centre = Point(point.x + 9, point.y)
           canvas.fill(.circle(centre, radius: 5), theme.append, Tag(.legend), in: .mark)
           canvas.stroke(.circle(centre, radius: 8), theme.ink, width: 1.8, Tag(.legend), in: .front)

@@ -47,7 +47,8 @@ enum QuorumsFigure {
     let window = Stretch(from: options.from ?? .zero, to: min(options.to ?? end, end))
     guard window.from <= window.to else { throw .emptyWindow(from: window.from, to: options.to ?? end, end: end) }
     let quorums = Quorums(of: timeline, in: facts.dialect, window: window)
-    let decided = Quorums.gathered(earlierWrites(readBy: quorums.all, before: window.from, facts) + quorums.all)
+    let all = earlierWrites(readBy: quorums.all, before: window.from, facts) + quorums.all.map(facts.withLoggedVoters)
+    let decided = Quorums.gathered(all)
     let shown = decided + [quorums.pending].compactMap(\.self)
     if shown.isEmpty { try GroupsFigure.refuse("quorums", of: facts, whoseGroupsHave: "quorums") }
     guard !shown.isEmpty else { throw nothing(window, facts) }

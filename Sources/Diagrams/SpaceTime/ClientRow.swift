@@ -30,7 +30,9 @@ struct ClientRow {
   init(_ run: DrawnRun, _ time: TimeMap) {
     self.run = run
     self.time = time
-    let asked = run.facts.requests.filter { $0.begun <= run.to && run.from <= $0.end ?? run.to }
+    let asked = (run.facts.requests + run.facts.unheardRequests).filter {
+      $0.begun <= run.to && run.from <= $0.end ?? run.to
+    }
     done = Self.apart(
       asked.compactMap(\.confirmed).filter { run.contains($0) && !time.isTornOut($0) }.sorted().map(time.position))
     var failures: [Failure] = []

@@ -93,8 +93,10 @@ extension DrawnRun {
     }
   }
 
-  /// Those that belong to these key messages: one begins before the plot, or with a line and not after the last remark.
+  /// Those that belong to these key messages: one begins before the plot, or with a line and not after the last remark. All, where a rule is broken:
+  /// how far each node has come is why.
   func stages(among lines: [Arrow]) -> [Stage] {
+    if !facts.violations.isEmpty, facts.liars.isEmpty { return stages { _ in true } }
     let (ends, last) = (Set(lines.flatMap { [$0.departure, $0.arrival] }), told.map(\.at).max() ?? to)
     return stages { alike in
       alike.contains { $0.from <= from || $0.from <= last && ends.contains(NodeStep(node: $0.node, at: $0.from)) }

@@ -57,13 +57,12 @@ extension Lane {
     return stretch.powerless(in: gaps.filter { time.position($0.to) - time.position($0.from) >= Self.leastPart })
   }
 
-  /// A lead, parted where a cut, a crash, a pause or its disk leaves it unable to commit; in a post-mortem also where its followers do. Any other
+  /// A lead, parted where a cut, a crash, a pause, a change of voters or its disk leaves it unable to commit; in a post-mortem also where its followers do. Any other
   /// stretch as it is.
   func partedByFaults(_ stretch: Stretch, in story: DrawnRun) -> [Stretch] {
     guard stretch.condition == .up(.leader), !story.dialect.capabilities.has(.decree), !story.hasFlappingLinks,
       let lead = story.facts.leaderships.last(where: { $0.node == node && $0.stretch.from <= stretch.from })?.stretch
     else { return [stretch] }
-    // Answers that are on their way as a fault strikes only put its effect off.
     let flight = story.facts.isImported ? .zero : story.typicalLatency * 6
     let commits = (story.nodeEvents[node] ?? []).filter { $0.kind == .commit }.map(\.time)
     var gaps: [Facts.Stretch] = []
@@ -72,11 +71,12 @@ extension Lane {
       let isStalled = story.facts.leaderStalls.contains { $0.node == node && $0.stretch.from == gap.from }
       // Followers that leave it just after a heal do so because of the cut.
       let goesOn = gaps.last.map { gap.from - $0.to < flight } ?? false
-      if isDeserted || isStalled || goesOn || story.facts.faults.contains(where: { $0.from == gap.from }),
-        !commits.contains(where: { gap.from + flight < $0 && $0 < gap.to })
-      {
-        gaps.append(gap)
-      }
+      let isStruck =
+        story.facts.faults.contains { $0.from == gap.from }
+        || story.facts.membershipChanges.contains { $0.at == gap.from }
+      // Where logs tell of a commit in it, the gap is in doubt; in a simulation it is hollow from the last commit on.
+      let isBelied = story.facts.isImported && commits.contains { gap.from < $0 && $0 < gap.to }
+      if isDeserted || isStalled || goesOn || isStruck, !isBelied { gaps.append(gap) }
     }
     // Logs tell when a fault began and ended only within bounds.
     let proven = gaps.map { gap in

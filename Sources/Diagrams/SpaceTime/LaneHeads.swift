@@ -29,8 +29,10 @@ struct LaneHeads {
     self.names = names
     size = level ?? staggered ?? Metrics.laneNameSize
     shown = (level ?? staggered) == nil ? canvas.names(of: axes.lanes, in: timeline, size: size, width: room) : names
+    // Arabic letters reach far below the line, where the unit of the axis stands.
+    let lift = names.contains { $0.unicodeScalars.contains { (0x600...0x6FF).contains($0.value) } } ? 5.0 : 0
     places = axes.positions.enumerated().map { index, x in
-      Point(x, baseline - (staggered != nil && !index.isMultiple(of: 2) ? Self.leading : 0))
+      Point(x, baseline - lift - (staggered != nil && !index.isMultiple(of: 2) ? Self.leading : 0))
     }
   }
 

@@ -44,6 +44,10 @@ struct LogExcerpt {
     for place in before.indices where before[place].index >= lost.index {
       (before[place].isVain, before[place].words) = (true, "overwritten")
     }
+    let more = story.seen.overwritings.count {
+      ($0.at, $0.node) == (instant, lost.node) && $0.index > indices.upperBound
+    }
+    if more > 0 { before[before.count - 1].words = "and \(more) more" }
     for place in after.indices where after[place].index >= lost.index {
       (after[place].isVain, after[place].words) = (false, "in its place")
     }

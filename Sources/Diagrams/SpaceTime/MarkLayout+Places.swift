@@ -28,7 +28,8 @@ extension MarkLayout {
           abs(axes.time.position($0.from) - axes.along(mark.point)) < 2 * mark.rect.width
         }
       // The cross of a crash would lie under it.
-      let crosses = ([.commit, .decision, .note].contains(mark.kind) ? lanes[mark.node]?.outages ?? [] : []).lazy.map {
+      let covers = [.commit, .decision, .note].contains(mark.kind) || mark.isMilestone
+      let crosses = (covers ? lanes[mark.node]?.outages ?? [] : []).lazy.map {
         axes.point($0.from, mark.node)
       }
       let hidesCrash = crosses.contains { ($0 - mark.point).length < 8 }
@@ -87,6 +88,7 @@ extension MarkLayout {
     let free = moves.filter { move in
       move.isOnPage(axes) && !pills.contains { $0.rect?.touches(move.rect) ?? false }
         && !boxes.contains { $0.touches(move.rect) } && !arrows.contains(where: move.isNear)
+        && !passes(pills, onTheWayTo: move, axes)
     }
     // Only a broken rule gives up its instant for that: it comes of all else in its step, and may stand after it.
     let quiet = free.first { move in
@@ -95,6 +97,13 @@ extension MarkLayout {
     }
     // A step leaves the quiet side to the words of the commit beside it.
     return (isMilestone ? nil : quiet) ?? free.first ?? moves[0]
+  }
+
+  /// Whether it would come to stand behind a change of term that it precedes, and so seem to belong to another role.
+  private func passes(_ pills: [PillLayout], onTheWayTo move: MarkLayout, _ axes: Axes) -> Bool {
+    pills.contains { pill in
+      pill.node == node && pill.changes.contains { axes.along(point) < $0 && $0 < axes.along(move.point) }
+    }
   }
 
   /// Whether, beside its lane, it stands in the way of a line of its node: that would seem to begin or end off the lane.

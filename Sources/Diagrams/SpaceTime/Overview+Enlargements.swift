@@ -124,7 +124,8 @@ extension Overview {
     let passage = passage.laid(on: lanes, in: self)
     return ZoomPanel(
       passage.windowWithAir(in: self, isHalf: width - start < options.width * 0.6), of: story.narrowed(to: lanes),
-      only: passage.arrows, order: lanes, start: start, width: width)
+      only: passage.arrows, order: lanes, start: start, width: width,
+      isBesideAnother: start > time.start || width < options.width)
   }
 
   private var halfWidth: Double { options.width / 2 - 10 }

@@ -10,10 +10,7 @@ extension Panel {
   /// there: answers, entries and lies, no honest requests. What is decided as a timer runs out comes of lies, or of what has not arrived.
   /// Of a snapshot, those that it miscounts.
   static func causes(among arrows: [ArrowLayout], _ story: DrawnRun, _ lanes: [NodeID: Lane]) -> [ArrowLayout] {
-    if let snapshot = SnapshotCut(in: story) {
-      let miscounted = arrows.filter { snapshot.miscount(of: $0.arrow) != nil }
-      if !miscounted.isEmpty { return miscounted }
-    }
+    if let snapshot = SnapshotCut(in: story) { return arrows.filter { snapshot.miscount(of: $0.arrow) != nil } }
     let violations = Dictionary(grouping: story.facts.violations, by: \.node)
     return arrows.filter { layout in
       let arrow = layout.arrow

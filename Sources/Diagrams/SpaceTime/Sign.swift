@@ -148,7 +148,8 @@ extension DrawnRun {
     guard facts.violations.count > 2, let other = dissent?.other,
       facts.violations.allSatisfy({ $0.rule == facts.violations[0].rule })
     else { return [] }
-    return Set(zip(other.nodes, other.hearings).dropFirst().map(NodeStep.init))
+    return Set(
+      zip(other.nodes, other.hearings).filter { seen.shown?.contains($0.0) ?? true }.dropFirst().map(NodeStep.init))
   }
 
   /// Where three nodes or more give a client the same answer at once: the events of all but those that a remark tells of, or else the first.

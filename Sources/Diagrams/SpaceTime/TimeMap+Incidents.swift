@@ -47,6 +47,16 @@ extension TimeMap {
       let many = TimeMap(story, tearingManyOf: pauses, start: start, length: length)
       for case let other? in [few, many] where isCramped && other.scale > 3 * scale { torn = other }
     }
+    // Nor is a long fault worth being to scale where that makes hairlines of the others, or of every standstill.
+    let standstill = story.facts.unwritable.filter { !$0.isStartUp }.map(\.length.microseconds).max()
+    if isCramped || torn == nil && standstill.map({ Double($0) * scale < 2 }) == true, let usual = story.usualFault,
+      story.facts.faults.contains(where: { $0.length > usual * 3 }),
+      let pauses = story.pausesBetweenIncidents(and: marked, isWorkRoutine: true, longestFault: usual * 3)
+    {
+      let few = TimeMap(story, tearingSomeOf: pauses, start: start, length: length)
+      let many = TimeMap(story, tearingManyOf: pauses, start: start, length: length)
+      for case let other? in [few, many] where other.scale > 3 * scale { torn = other }
+    }
     // A note in quiet time needs room for its flag, and no routine round it.
     let chosen = Array(pauses.prefix(torn?.folds.count ?? 0))
     if story.facts.notes.contains(where: { chosen.map(\.to).contains($0.at) && chosen.map(\.from).contains($0.at) }),
@@ -214,7 +224,10 @@ extension DrawnRun {
   /// without any.
   ///
   /// - Parameter isWorkRoutine: whether requests and what comes of them are steady even where they are few.
-  fileprivate func pausesBetweenIncidents(and marked: [Instant], isWorkRoutine: Bool = false) -> [TimeMap.Pause]? {
+  /// - Parameter longestFault: of a longer one, only the beginning and the end are incidents.
+  fileprivate func pausesBetweenIncidents(
+    and marked: [Instant], isWorkRoutine: Bool = false, longestFault: Elapsed? = nil
+  ) -> [TimeMap.Pause]? {
     let steady = Self.workOfClients.union([.note])
     let hasRoutine = !caption.routineRequests.isEmpty
     let events = Dictionary(grouping: localEvents.map(\.event), by: \.kind).filter { kind, events in
@@ -240,7 +253,8 @@ extension DrawnRun {
     }
     // How long a fault lasts, and how long nobody can write, is what a reader has come to see. One that is never mended becomes routine.
     let lasting = 100 * leastRest
-    let troubles = facts.unwritable + facts.faults.filter { !$0.isOpen || $0.length.microseconds < lasting }
+    let faults = facts.faults.filter { !$0.isOpen || $0.length.microseconds < lasting }
+    let troubles = facts.unwritable + faults.filter { $0.length <= longestFault ?? $0.length }
     // A chronicle may begin late.
     let span = to - (isChronicle ? facts.begin : from)
     flights += troubles.filter { $0.length.microseconds < span.microseconds / (isChronicle ? 2 : 4) }.map {

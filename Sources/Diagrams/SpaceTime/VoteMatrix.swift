@@ -64,9 +64,11 @@ struct VoteMatrix {
     {
       return nil
     }
-    let all = story.seen.elections.flatMap { election in
+    // An election that begins before a window has all its rivals, if one of them stands in it.
+    let all = story.seen.elections.filter { $0.candidacies.map(\.start).contains(where: story.contains) }.flatMap {
+      election in
       election.candidacies.map { Row(term: election.term, candidacy: $0, outcome: election.outcome) }
-    }.filter { story.contains($0.candidacy.start) && overview.order.contains($0.candidacy.node) }
+    }.filter { $0.candidacy.start <= story.to && overview.order.contains($0.candidacy.node) }
     func rank(_ row: Row) -> Int {
       let isEnlarged = enlarged.contains { $0.from <= row.candidacy.start && row.candidacy.start <= $0.to }
       let isWon = if case .won = row.outcome { true } else { false }
@@ -207,13 +209,7 @@ struct VoteMatrix {
     }
     let left = stops[3]
     let width = (page.right - 38 - left) / Double(voters.count)
-    for (index, name) in canvas.names(of: voters, in: story.timeline, size: size, width: min(width - 6, 64))
-      .enumerated()
-    {
-      canvas.text(
-        name, size: size, weight: .semibold, color: theme.ink, at: Point(left + (Double(index) + 0.5) * width, y + 28),
-        anchor: .middle, Tag(.barText, node: name.hasPrefix("#") ? story.timeline.name(voters[index]) : nil))
-    }
+    let y = drawVoters(from: y, left: left, width: width, on: &canvas)
     func worded(isPlain: Bool) -> [[Cell]] {
       rows.map { row in voters.map { cell(of: $0, in: row, isPlain: isPlain) } }
     }
@@ -239,6 +235,23 @@ struct VoteMatrix {
         color: outcome == "wins" ? theme.ink : theme.muted, at: Point(page.right - 31, baseline), Tag(.barText))
     }
     return y + 34 + Double(rows.count) * height + 8
+  }
+
+  /// The heads of the columns, in two rows by turns where that keeps them as the heads of the rows are. Returns `y`, moved down by a second row.
+  private func drawVoters(from y: Double, left: Double, width: Double, on canvas: inout Canvas) -> Double {
+    let size = Metrics.smallSize
+    let (level, staggered) = (
+      canvas.names(of: voters, in: story.timeline, size: size, width: min(width - 6, 64)),
+      canvas.names(of: voters, in: story.timeline, size: size, width: min(2 * width - 10, 64))
+    )
+    let lift = level == staggered ? 0.0 : 13
+    for (index, name) in staggered.enumerated() {
+      canvas.text(
+        name, size: size, weight: .semibold, color: canvas.theme.ink,
+        at: Point(left + (Double(index) + 0.5) * width, y + 28 + (index.isMultiple(of: 2) ? lift : 0)),
+        anchor: .middle, Tag(.barText, node: name.hasPrefix("#") ? story.timeline.name(voters[index]) : nil))
+    }
+    return y + lift
   }
 
   private func runs(of cell: Cell, _ theme: Theme) -> [TextRun] {

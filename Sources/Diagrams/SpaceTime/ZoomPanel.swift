@@ -35,7 +35,7 @@ struct ZoomPanel {
   /// - Parameter width: of the page, or of its part up to the right edge of the panel.
   init?(
     _ window: ZoomWindow, of story: DrawnRun, only chosen: [Arrow]? = nil, order: [NodeID], start: Double,
-    width: Double
+    width: Double, isBesideAnother: Bool = false
   ) {
     let window = chosen == nil ? window.withoutSilentEnds(in: story) : window
     var part = story.part(from: window.from, to: window.to)
@@ -74,8 +74,8 @@ struct ZoomPanel {
       story.sparesCrowds && story.hasBurstOfRequests && !part.hasBurstOfRequests && !clients.isEmpty
       && !clients.contains { told.contains($0.time) }
     if sparesClients { omitted.append("clients") }
-    // Half a page has no room for it, and the row above says the same.
-    if story.showsGist || story.sparesCrowds, width - start > Self.widestCaption {
+    // One of two beside each other has no room for it, and the row above says the same.
+    if story.showsGist || story.sparesCrowds, width - start > Self.widestCaption || !isBesideAnother {
       omitted += Self.nodes(of: story, without: order)
     }
     let gap = Self.gap(between: order, of: part)
@@ -99,7 +99,10 @@ struct ZoomPanel {
   private static func nodes(of story: DrawnRun, without lanes: [NodeID]) -> [String] {
     let absent = story.timeline.nodeIDs.filter { !(lanes + story.idleNodes).contains($0) }.map(story.timeline.name)
     if absent.isEmpty { return [] }
-    return [absent.allSatisfy { $0.count <= 8 } ? absent.joined(separator: ", ") : "\(absent.count) nodes"]
+    return [
+      absent.allSatisfy { $0.count <= 8 }
+        ? absent.joined(separator: ", ") : Wording.count(absent.count, "node", digits: true)
+    ]
   }
 
   /// From lane to lane, in pixels. Where most lanes are ribbons, lines need more room to be seen between them.

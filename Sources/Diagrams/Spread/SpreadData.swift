@@ -23,6 +23,8 @@ struct SpreadData {
   let renumbered: Set<NodeID>
   /// The nodes that told others another version.
   let liars: Set<NodeID>
+  /// What they do. Only looked up.
+  let lies: Set<Lie?>
   /// How many tellings of the item have a false version number and are in no column, since they were news to nobody.
   private(set) var misnumbered = 0
   /// Those that heard nothing.
@@ -85,7 +87,8 @@ struct SpreadData {
     renumbered = Set(seen.renumbered(in: seenSpread))
     misled = allMisled.filter { isShown[Int($0.node.index)] && axis.place($0.at) <= axis.high }
     let lies = misled.map(\.lie) + hearers.compactMap(\.message).filter { timeline.message($0).lie == .version }
-    liars = Set((lies + Self.falsifications(of: spread, facts, within: axis)).map { timeline.message($0).source })
+    let untrue = (lies + Self.falsifications(of: spread, facts, within: axis)).map(timeline.message)
+    (liars, self.lies) = (Set(untrue.map(\.source)), Set(untrue.map(\.lie)))
     misnumbered = max(0, falsified.count - hearers.count(where: \.isMisled) - spread.traffic.updates)
     let others = misled.map { one in
       let rival = facts.spreads.first { $0.what == one.version }
@@ -259,7 +262,7 @@ struct SpreadData {
 }
 
 extension SpreadData {
-  /// Those too that mislead nobody, since they are told to nodes that know better; none where they might be about another item.
+  /// Those too that mislead nobody, since they are withheld or told to nodes that know better; none where they might be about another item.
   /// O(events).
   fileprivate static func falsifications(of spread: Spread, _ facts: RunFacts, within axis: SpreadAxis) -> [MessageID] {
     guard !facts.liars.isEmpty, facts.spreads.allSatisfy({ facts.original(of: $0).what == spread.what }) else {
@@ -268,7 +271,7 @@ extension SpreadData {
     return facts.timeline.events.filter { event in
       guard event.kind == .send, axis.place(event.time) <= axis.high else { return false }
       let message = facts.message(event.message)
-      return message.messageClass == .gossip && [.equivocate, .corrupt, .version].contains(message.lie)
+      return message.messageClass == .gossip && [.equivocate, .corrupt, .version, .withhold].contains(message.lie)
     }.map(\.message)
   }
 }

@@ -19,8 +19,12 @@ enum SpreadLegend {
         })
     }
     if data.nodes.contains(where: data.liars.contains) {
+      let deeds = [
+        ("tells others another version", data.lies.contains { $0 != .withhold }),
+        ("withholds it", data.lies.contains(.withhold)),
+      ]
       entries.append(
-        entry("tells others another version", theme.fail) { centre in
+        entry(deeds.filter(\.1).map(\.0).joined(separator: ", or "), theme.fail) { centre in
           Path([4.5, 7].flatMap { Path.circle(centre, radius: $0).elements })
         })
     }

@@ -131,7 +131,7 @@ struct SpreadMap {
     let odd = discs.filter { $0.isCrashed || $0.isLiar }.map(\.node) + (data.unreached.count <= 6 ? data.unreached : [])
     // Where all goes well no remark tells of the last, and its number would pass for a round.
     let last = areNumbered && odd.isEmpty && data.unreached.isEmpty ? [] : data.hearers.suffix(1).map(\.node)
-    let ends = data.seenSpread.sources.prefix(3) + last + odd.prefix(12)
+    let ends = data.seenSpread.sources.prefix(3) + odd.prefix(12) + last
     let first = ends.reduce(into: [NodeID]()) { if !$0.contains($1) { $0.append($1) } }
     let all = data.nodes.count <= SpreadMetrics.mostWithLargeDiscs && !areNumbered ? placed(data.nodes) : nil
     let few = all.map { $0.missing * 4 > data.nodes.count } ?? true

@@ -110,7 +110,7 @@ extension RunFacts {
 
 extension RunFacts {
   /// The events of a stretch, both ends included. O(log events).
-  func events(from: Instant, to: Instant) -> ArraySlice<Event> {
+  package func events(from: Instant, to: Instant) -> ArraySlice<Event> {
     let events = source.timeline.events
     let start = events.partitioningIndex { $0.time >= from }
     return events[start..<max(start, events.partitioningIndex { $0.time > to })]

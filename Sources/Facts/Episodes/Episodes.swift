@@ -164,7 +164,10 @@ extension Episodes {
 
   /// Whether all its candidates have been removed, and only do not know it.
   package func isAmongRemoved(_ election: Election) -> Bool {
-    election.candidacies.allSatisfy { facts.isRemoved($0.node, at: $0.start) }
+    election.candidacies.allSatisfy {
+      // A window may begin after they were.
+      facts.isRemoved($0.node, at: $0.start) || !facts.isImported && !facts.voters(at: $0.start).contains($0.node)
+    }
   }
 
   /// Whether one of its candidates reaches a majority as it stands, without those whose answers a loss keeps from it, and those who refuse it

@@ -4,7 +4,7 @@ package import Timelines
 package enum LogHolder: Hashable, Sendable {
   case role(Role)
   case down
-  /// It is no voter, as far as the log that all follow says.
+  /// It is no voter, by the last configuration in its own log.
   case learner, outsider
   case unknown
 }
@@ -23,9 +23,9 @@ extension RunFacts {
       default: break
       }
     }
-    let members = membership(of: logs.reference, at: time)
-    for node in nodeIDs where !members.halves.joined().contains(node) {
-      guard [.role(.follower), .unknown].contains(holders[Int(node.index)]) else { continue }
+    for node in nodeIDs where [.role(.follower), .unknown].contains(holders[Int(node.index)]) {
+      let members = membership(of: isImported ? logs.reference : node, at: time)
+      if members.halves.joined().contains(node) { continue }
       holders[Int(node.index)] = members.learners.contains(node) ? .learner : .outsider
     }
     return holders

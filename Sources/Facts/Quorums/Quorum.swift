@@ -132,3 +132,16 @@ public struct Quorums: Hashable, Sendable {
     }
   }
 }
+
+extension RunFacts {
+  /// A quorum from logs with the voters that are in force by all logs together: what one node prints of them may be old. Any other as it is.
+  package func withLoggedVoters(_ quorum: Quorum) -> Quorum {
+    let voters = voters(at: quorum.at).sorted()
+    guard isImported, quorum.access == nil, quorum.voters.isEmpty, voters.count < nodes.count,
+      quorum.members.allSatisfy(voters.contains)
+    else { return quorum }
+    var quorum = quorum
+    (quorum.voters, quorum.late) = ([voters], quorum.late.filter(voters.contains))
+    return quorum
+  }
+}

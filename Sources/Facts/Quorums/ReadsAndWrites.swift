@@ -1,7 +1,7 @@
 package import Timelines
 
-/// Whether reads meet writes: each read against the last write of its key that was acknowledged before the read began. Two reads
-/// need not meet, nor need those of different keys (Gifford 1979).
+/// Whether reads meet writes: each read against the last write of its key that was acknowledged before the read began; where others
+/// were under way beside that one, any of them may count as the last, and the one is taken that shares least. Two reads need not meet, nor need those of different keys (Gifford 1979).
 package struct ReadsAndWrites: Sendable {
   /// A read and the write that it has to know of, as places in the list of quorums.
   package struct Meeting: Hashable, Sendable {
@@ -16,12 +16,14 @@ package struct ReadsAndWrites: Sendable {
   package let reads: Int
   /// The first of those that share least; a stale one, if there is such among them.
   package let closest: Meeting?
+  /// Whether any quorum counts a node that is none of the copies: then no sum makes two of them meet.
+  package let hasStandIns: Bool
   private let instants: (write: Instant, read: Instant)?
 
   /// How many reads share no node with their write.
   package var apart: Int { meetings.count(where: \.shared.isEmpty) }
 
-  /// Nil where none of `quorums`, which are in order of time, is of a read or a write. O(n log n).
+  /// Nil where none of `quorums`, which are in order of time, is of a read or a write. O(n log n), and for each read the writes that overlap its last one.
   ///
   /// - Parameter stale: the places of the reads that miss a write.
   package init?(_ quorums: [Quorum], stale: Set<Int> = []) {
@@ -35,11 +37,16 @@ package struct ReadsAndWrites: Sendable {
       } else if let known = writes[access.key] {
         let count = known.partitioningIndex { quorums[$0].at >= access.since }
         guard count > 0 else { continue }
-        let write = known[count - 1]
-        meetings.append(Meeting(write: write, read: place, shared: quorum.shared(with: quorums[write])))
+        let since = quorums[known[count - 1]].access?.since ?? .never
+        let last = known[..<count].reversed().prefix { quorums[$0].at >= since }
+        let rivals = last.map { Meeting(write: $0, read: place, shared: quorum.shared(with: quorums[$0])) }
+        if let least = rivals.min(by: { $0.shared.count < $1.shared.count }) { meetings.append(least) }
       }
     }
     self.meetings = meetings
+    hasStandIns = quorums.contains { quorum in
+      quorum.access.map { !quorum.members.allSatisfy($0.holders.contains) } == true
+    }
     reads = quorums.count { $0.access != nil && $0.kind != .write }
     func rank(_ meeting: Meeting) -> (Int, Int) { (meeting.shared.count, stale.contains(meeting.read) ? 0 : 1) }
     closest = meetings.min { rank($0) < rank($1) }

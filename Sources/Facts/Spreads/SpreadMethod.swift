@@ -236,5 +236,7 @@ private struct ContactCensus {
 
 extension Dialect {
   /// Whether what a node learns is meant for all. A register of a store with quorums is kept by a few, and does not spread.
-  var learnsNews: Bool { !capabilities.has(.registers) || capabilities.has(.rumors) || capabilities.has(.records) }
+  package var learnsNews: Bool {
+    !capabilities.has(.registers) || capabilities.has(.rumors) || capabilities.has(.records)
+  }
 }

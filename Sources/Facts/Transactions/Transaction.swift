@@ -19,7 +19,7 @@ public struct Transaction: Hashable, Sendable {
   public var prepared: [Prepared] = []
   /// By node: when it committed or aborted last; nil when it never did.
   public var ends: [Instant?]
-  /// The first node that could not commit.
+  /// The first node that could not commit; of several that refuse by themselves, the one on whose word the manager ends it.
   public var refuser: NodeID?
   /// The prepared node at whose question the refuser gave up, before the manager had asked it; nil where it refused by itself.
   public var inquirer: NodeID?
@@ -50,6 +50,7 @@ struct TransactionTracker {
   private let types: MessageTypes?
   /// The last message that was received.
   private var arrival: Event?
+  private var hasHeardRefusal = false
   var isOn: Bool { types != nil }
   /// Nil until somebody is prepared.
   var transaction: Transaction? { all.flatMap { $0.prepared.isEmpty ? nil : $0 } }
@@ -77,7 +78,16 @@ struct TransactionTracker {
       let sent = known?.prepared[place].at
       known?.prepared[place].lostAt = event.cause == .byzantine ? sent : event.time
     }
-    if event.kind == .receive { arrival = event }
+    if event.kind == .receive {
+      arrival = event
+      let message = timeline.message(event.message)
+      if types.isNamed(message.type, .refuses), event.node == known?.manager, known?.inquirer == nil,
+        ends[Int(event.node.index)] == nil, !hasHeardRefusal
+      {
+        known?.refuser = message.source
+        hasHeardRefusal = true
+      }
+    }
     guard event.kind == .send else { return }
     let message = timeline.message(event.message)
     let isReady = types.isNamed(message.type, .saysReady)

@@ -14,7 +14,7 @@ capabilities:
   rumors: false
   witnesses: {counts: accepted}
 strip: {question: quorum, nobody: none, asks: quorum}
-lessons: [broken rule, milestone]
+lessons: [broken rule, left waiting, milestone]
 milestones:
   outbid: {word: outbid, tells: headline}
   finds: {word: takes later state, tells: headline}

@@ -7,10 +7,13 @@ extension Story {
     if let doubled = facts.doublyLedTerms.first {
       return TwoLeadersInTerm(term: doubled, votes: episodes.doubleVotes(in: doubled.term))
     }
-    guard let first = facts.violations.first else { return nil }
+    guard let first = shownViolations.first else { return nil }
     if facts.violations.count == 1, let read = forbiddenRead(first) { return read }
     return rivalChanges(before: first) ?? RulesBroken(first: first, all: Count("broken rules", facts.violations.count))
   }
+
+  /// Those of nodes that are left out must not hide the others.
+  private var shownViolations: [Violation] { facts.violations.filter { $0.node == .network || isShown($0.node) } }
 
   /// The stale read that its node answers as it breaks a rule: that names values, where the rule names places in a log.
   func forbiddenRead(_ violation: Violation) -> ForbiddenRead? {
@@ -36,13 +39,13 @@ extension Story {
     // One rule that is broken again and again is told once.
     let rules = Set(facts.violations.map(\.rule))
     let told = facts.violations.count > 2 && rules.count == 1 && !rules.contains(where: \.isEmpty) ? 1 : 3
-    var drafts = facts.violations.prefix(told).map { violation in
+    var drafts = shownViolations.prefix(told).map { violation in
       Draft(
         forbiddenRead(violation) ?? RuleBroken(violation: violation), at: violation.at,
         node: violation.node == .network ? nil : violation.node,
         Weight.brokenRule)
     }
-    if facts.violations.count > told {
+    if facts.violations.count > told, facts.violations.prefix(told) == shownViolations.prefix(told) {
       let rest = facts.violations.count - told
       let more = MoreRulesBroken(
         violations: told == 1 ? Count("broken rules after the first", rest) : Count("more broken rules", rest))

@@ -169,7 +169,7 @@ extension Story {
       return asked.contains(entry.value) && entry.holders.count < majority.size && all.first == entry
         && all.allSatisfy { $0.holders.allSatisfy(entry.holders.contains) }
     }
-    return Self.grouped(stranded) { $0.holders == $1.holders }.prefix(2).map { group in
+    return Self.grouped(stranded) { Set($0.holders) == Set($1.holders) }.prefix(2).map { group in
       let last = group.max { $0.lastHeld < $1.lastHeld } ?? group[0]
       return Draft(
         ReachesNoMajority(entries: group, isMajority: majority.size == majority.nodeCount / 2 + 1), at: last.lastHeld,

@@ -33,8 +33,9 @@ extension Story {
     // Where no strip asks who leads, whom a leader reaches is not known: in a ring only the next node.
     // Of nodes on no side of a cut that is inferred nothing is known.
     let isKnown = cut.provenance == .logged || cut.isComplete(among: facts.nodes.count)
+    // Who holds a lock needs the store, whomever else it reaches.
     guard !cut.oneWay, let leader = division.leader, division.partsLeader, facts.dialect.strip != nil, isKnown,
-      ledThroughout(leader, cut.stretch.begins), costsReach(cut, leader.node)
+      ledThroughout(leader, cut.stretch.begins), costsReach(cut, leader.node), !isOfLock
     else {
       // Proposers come and go; only where one leads is it news that nobody does.
       let expectsLeader = facts.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false
@@ -43,7 +44,9 @@ extension Story {
       return Draft(remark, at: at, weight)
     }
     return Draft(
-      LeaderCut(division: division, place: place, leader: leader, majority: episodes.majority(of: leader.node, at: at)),
+      LeaderCut(
+        division: division, place: place, leader: leader, majority: episodes.majority(of: leader.node, at: at),
+        oneWayCuts: facts.cuts.filter { $0.oneWay && $0.stretch.holds(at: at) }),
       at: at,
       node: leader.node, weight)
   }

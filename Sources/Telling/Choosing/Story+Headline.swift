@@ -35,7 +35,7 @@ extension Story {
     }
     if let empty = vacancyThroughout, let title = empty.title(in: words) { return (empty, title) }
     if let rest = restOfStandstill, let title = rest.title(in: words) { return (rest, title) }
-    if let remark = weightiestRemark(), let title = remark.title(in: words) { return (remark, title) }
+    if !run.isWhole, let remark = weightiestRemark(), let title = remark.title(in: words) { return (remark, title) }
     // Of a part, or of some of the nodes, a count would be one of something else than what is drawn.
     guard run.isWhole, facts.shown == nil else {
       let part = MessagesOfPart(run: run, messages: facts.shown == nil ? facts.messages : nil)
@@ -44,6 +44,10 @@ extension Story {
     if facts.detections.isEmpty, !facts.isImported, facts.dialect.machines.contains(where: \.hasSuspicions) {
       let calm = NobodySuspected(suspicions: Count("suspicions", 0), outages: facts.outages)
       return (calm, calm.wordings(in: words)[0])
+    }
+    // Beside a fault, how many messages there are is no lesson.
+    if !facts.isImported, !facts.faults.isEmpty, let remark = weightiestRemark(), let title = remark.title(in: words) {
+      return (remark, title)
     }
     return (messagesCounted, plainCount)
   }
@@ -98,6 +102,7 @@ extension Story {
     case .standstill: standstill()
     case .pace: pace()
     case .failedElections: failedElections()
+    case .leftWaiting: leftWaiting()
     case .milestone: milestone()
     case .severalLessons: severalLessons()
     case .overwrittenEntry: overwrittenEntry()

@@ -59,7 +59,7 @@ extension Story {
     let tries = facts.elections.prefix { !$0.isWon }
     let previous = facts.leaderships.last { $0.stretch.from < first.start }
     if previous == nil, let won, tries.contains(where: { $0.term == first.term }),
-      !tries.allSatisfy(episodes.isSplit)
+      !tries.allSatisfy({ episodes.isSplit($0) && !hung.contains($0.term) })
     {
       return ElectedAtLast(
         failed: Count("failed elections", tries.count), election: won,

@@ -197,8 +197,14 @@ extension Story {
     let during = facts.outages.filter { outage in
       outage.node != leader.node && outage.stretch.from >= leader.stretch.from && !outage.stretch.isEarlier
     }
-    return during.isEmpty || facts.outages.contains { $0.node == leader.node }
-      ? nil : LeadsOn(leadership: leader, outages: during, disks: during.compactMap(failingDisk))
+    if during.isEmpty || facts.outages.contains(where: { $0.node == leader.node }) { return nil }
+    // Beside nodes that are down, a change of voters may leave it too few.
+    let standstills = facts.unwritable.filter { gap in facts.membershipChanges.contains { $0.at == gap.from } }
+    if standstills.contains(where: { $0.length * 20 > run.length }), !facts.isImported {
+      let all = facts.unwritable.filter { !$0.isStartUp }
+      return timeWithoutWrites(all, facts.triggers(of: all))
+    }
+    return LeadsOn(leadership: leader, outages: during, disks: during.compactMap(failingDisk))
   }
 
   /// What is found wrong with the disk of a node while it is down, or had filled it before.

@@ -10,7 +10,9 @@ extension Story {
     let heading = facts.milestones.filter {
       (tells($0) == .headline || tells($0) == .calm && isCalm) && namesOnlyShown($0)
     }
-    if let wrong = heading.first(where: isWrongVerdict) { return DeclaresRunningDown(milestone: wrong) }
+    if let wrong = heading.first(where: isWrongVerdict) {
+      return DeclaresRunningDown(milestone: wrong, cut: cut(misleading: wrong))
+    }
     guard let first = heading.min(by: { $0.rank < $1.rank }), !isOvertaken(first), !areStepsRoutine else { return nil }
     // Beside clients that are served all along, what a node does by itself on its return is a detail.
     if facts.hasSteadyClients, facts.cuts.isEmpty, facts.unwritable.allSatisfy(\.isStartUp),
@@ -35,9 +37,15 @@ extension Story {
 
   /// Whether it declares a node down that has run all the time.
   private func isWrongVerdict(_ milestone: Milestone) -> Bool {
-    facts.dialect.milestones[milestone.rank].declaresDown && milestone.peer != nil && !facts.isImported
-      && facts.begin == .zero
+    facts.isWrongVerdict(milestone) && !facts.isImported && facts.begin == .zero
       && !facts.outages.contains { $0.node == milestone.peer && $0.stretch.from <= milestone.at }
+  }
+
+  /// The one that keeps a node from hearing the other as it gives its verdict.
+  private func cut(misleading verdict: Milestone) -> Cut? {
+    facts.cuts.first { cut in
+      cut.stretch.holds(at: verdict.at) && verdict.peer.map { cut.separates($0, from: verdict.node) } == true
+    }
   }
 
   /// Whether the node of which it speaks crashes later and is suspected for that, which then is the lesson.

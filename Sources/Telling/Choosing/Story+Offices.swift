@@ -8,11 +8,17 @@ extension Story {
   /// Whether somebody leads without having been elected.
   var hasOffices: Bool { facts.hasRoles && !words.dialect.capabilities.hasVotes }
 
+  /// Whether the office is a lock, which a node with a part of its own hands out: two that hold it are what it is there to prevent.
+  var isOfLock: Bool { hasOffices && !facts.keepsLog && facts.dialect.messages.contains { $0.sender != nil } }
+
   /// Who led, who led at once with whom, and when nobody did: the longest of them is what mattered.
   func office() -> (any Headline)? {
     guard hasOffices else { return nil }
     if let weakness = facts.weakness {
       return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
+    }
+    if isOfLock, let shared = episodes.sharedLeads.max(by: { $0.stretch.length < $1.stretch.length }) {
+      return OfficeShared(shared: shared, peak: nil)
     }
     let gaps = facts.leaderless.filter { !$0.isStartUp || facts.leaderships.isEmpty }
     let gap = gaps.max { $0.length < $1.length }

@@ -24,7 +24,7 @@ extension Story {
 
   /// Of a part of a run that has no lesson: the weightiest remark on what happens in it, of those that fit into a line.
   func weightiestRemark() -> RemarkHeads? {
-    guard !run.isWhole, facts.shown == nil else { return nil }
+    guard facts.shown == nil else { return nil }
     let news = withLikesToldOnce(allRemarks()).filter { $0.at > facts.begin }
     let ranked = news.enumerated().sorted { ($1.element.weight, $0.offset) < ($0.element.weight, $1.offset) }
     return ranked.lazy.compactMap { heading($0.element) }.first { $0.title(in: words) != nil }

@@ -34,7 +34,9 @@ struct Story {
   /// their events.
   func remarks(under headline: any Sentence) -> [Draft] {
     if let chronicle = episodes.chronicle { return remarks(in: chronicle) }
-    let all = weighedByIncidents(withWakingToldOnce(withIsolationsToldOnce(withLikesToldOnce(allRemarks()))))
+    let all =
+      weighedByIncidents(withWakingToldOnce(withIsolationsToldOnce(withLikesToldOnce(allRemarks()))))
+      + remarks(onWaitOf: headline)
     // Where a headline picks one of several incidents, a picture has to know which, however few the remarks are.
     let picks =
       Self.deposed(in: headline) != nil || endOfLongestStandstill(of: headline) != nil

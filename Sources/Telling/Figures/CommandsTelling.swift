@@ -13,11 +13,13 @@ package struct CommandsTelling {
     words = Wording(facts)
     self.fates = fates
     isImported = facts.isImported
-    lesson = CommandsAnswered(fates: fates.filter { !$0.isUnderWay })
+    lesson = CommandsAnswered(fates: fates.filter { !$0.isUnderWay }, underWay: fates.filter(\.isUnderWay))
     subtitle = Caption(of: facts).subtitle
   }
 
-  package var headline: String { lesson.wordings(in: words)[0] }
+  package var headline: String {
+    lesson.wordings(in: words).first { $0.count <= TitleLength.limit } ?? lesson.wordings(in: words)[0]
+  }
 
   /// What the row is called: "x=1".
   package func label(of fate: CommandFate, limit: Int = 20) -> String {
@@ -46,7 +48,7 @@ package struct CommandsTelling {
 
   /// For readers who cannot see the picture.
   package var description: String {
-    let rows = fates.prefix(12).map { "\(label(of: $0)) at \($0.begun): \(note(on: $0))" }
+    let rows = fates.prefix(12).map { "\(label(of: $0)) at \(words.instant($0.begun)): \(note(on: $0))" }
     let more = fates.count > 12 ? "; \(Wording.digits(fates.count - 12)) more" : ""
     return "\(headline). \(rows.joined(separator: "; "))\(more)."
   }

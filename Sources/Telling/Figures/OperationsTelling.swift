@@ -14,14 +14,16 @@ package struct OperationsTelling {
   package let unexplained: ClientOperation?
   /// Whether less than the whole run is drawn.
   private let isPart: Bool
-  /// Whether a read may rightly return several values.
-  private let keepsSiblings: Bool
+  /// Why the system promises no one order; nil where it does.
+  private let excuse: String?
 
   package init(_ operations: [ClientOperation], _ linearization: Linearization, _ facts: RunFacts, isPart: Bool = false)
   {
     self.isPart = isPart
-    keepsSiblings = facts.hasQuorumsOfCopies && !facts.promisesOneOrder
     words = Wording(facts)
+    let hasRefusedWrite = facts.requests.contains { $0.isRefused && $0.value != nil }
+    let reason = hasRefusedWrite ? "a write that is refused may stay on some copies" : "concurrent writes are both kept"
+    excuse = facts.hasQuorumsOfCopies && !facts.promisesOneOrder ? reason : nil
     (self.operations, self.linearization, isOrder) = (operations, linearization, facts.header.isOrder)
     hasSeveralKeys = Set(facts.operations.map(\.key)).count > 1
     let missed = if case .otherFunction = linearization, hasSeveralKeys { facts.staleReads } else { [MissedWrite]() }
@@ -86,7 +88,7 @@ package struct OperationsTelling {
     // The order is one of all operations, and what became of each is known only later.
     let scope = hasSeveralKeys ? "Their fates are those at the end of the run" : "These are of the whole run"
     let isImpossible = if case .impossible = linearization { true } else { unexplained != nil }
-    let promise = keepsSiblings && isImpossible ? " It promises no one order: concurrent writes are both kept." : ""
+    let promise = isImpossible ? excuse.map { " It promises no one order: \($0)." } ?? "" : ""
     return Wording.capitalised(opening) + promise
       + (isOrder ? " Order, not time." : "") + (isPart ? " \(scope), of which a part is drawn." : "")
   }

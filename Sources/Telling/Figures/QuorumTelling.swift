@@ -53,9 +53,12 @@ package struct QuorumTelling {
     if let accesses {
       let writes = Dictionary(uniqueKeysWithValues: accesses.meetings.map { ($0.read, $0.write) })
       partners = rows.indices.map { writes[$0] }
-      pair = accesses.closest.map { ($0.write, $0.read, $0.shared) }
       isBreach = accesses.apart > 0
-      let meeting = accesses.closest.map { ReadsMeetWrites(all: accesses, write: rows[$0.write], read: rows[$0.read]) }
+      let forgotten = isBreach ? nil : Self.meetingInVain(among: accesses.meetings, rows, (whole ?? facts).diskFaults)
+      pair = (forgotten?.meeting ?? accesses.closest).map { ($0.write, $0.read, $0.shared) }
+      let meeting: (any Headline & Remark)? =
+        forgotten?.lesson
+        ?? accesses.closest.map { ReadsMeetWrites(all: accesses, write: rows[$0.write], read: rows[$0.read]) }
       lesson = meeting.map { $0 as any Headline } ?? NoReadAfterWrite(all: accesses)
       let failed = Count(
         "failed requests", facts.requests.count { !$0.succeeded && $0.answered.map { $0.at >= facts.begin } == true })
@@ -81,6 +84,20 @@ package struct QuorumTelling {
       + [CountedInQuorums(quorums: rows)]
       + (untold > 0 ? [QuorumsUntold(decisions: Count("decisions not told", untold))] : [])
       + (inVain > 0 ? [TermsWithoutQuorum(elections: Count("elections in vain", inVain))] : [])
+  }
+
+  /// The first in which every node that read and write share has lost writes between them.
+  private static func meetingInVain(among meetings: [ReadsAndWrites.Meeting], _ rows: [Quorum], _ disks: [DiskFault])
+    -> (meeting: ReadsAndWrites.Meeting, lesson: MeetInForgetful)?
+  {
+    let losses = disks.filter(\.kind.losesWrites)
+    for meeting in meetings where !losses.isEmpty {
+      let (write, read) = (rows[meeting.write], rows[meeting.read])
+      let between = losses.filter { write.at <= $0.at && $0.at <= read.access?.since ?? read.at }
+      let own = meeting.shared.compactMap { node in between.first { $0.node == node } }
+      if own.count == meeting.shared.count { return (meeting, MeetInForgetful(write: write, read: read, disks: own)) }
+    }
+    return nil
   }
 
   /// Why two quorums that share no node are no two majorities of the same nodes; nil where they should have been.
@@ -125,6 +142,9 @@ package struct QuorumTelling {
     Array((accesses?.meetings ?? []).filter { $0.shared.isEmpty && $0.read != pair?.second }.map(\.read).prefix(3))
   }
 
+  /// Whether the ``pair`` is chosen for the disks of the nodes that it shares, and not for how few they are.
+  package var isPairForgetful: Bool { lesson is MeetInForgetful }
+
   package func isStale(row: Int) -> Bool { stale.contains(row) }
 
   /// The one of the nodes that the ``pair`` shares which the headline names.
@@ -132,11 +152,9 @@ package struct QuorumTelling {
 
   // MARK: Rows
 
-  /// Whether a node is down when a quorum is complete; never of a row that stands for several.
+  /// Whether a node is down when a quorum is complete; of a row that stands for several, from the first to the last.
   package func isDown(_ node: NodeID, for quorum: Quorum) -> Bool {
-    quorum.count == 1
-      && outages[node]?.contains { $0.stretch.from < quorum.at && (quorum.at < $0.stretch.to || $0.stretch.isOpen) }
-        == true
+    outages[node]?.contains { $0.stretch.from < quorum.at && $0.stretch.holds(at: quorum.until) } == true
   }
 
   /// "began before 9 ended", of a read that need not meet that write of its key.

@@ -120,7 +120,12 @@ extension Inquiry {
     guard let lapse = own.max(by: { $0.stretch.length < $1.stretch.length }),
       lapse.stretch.length * 20 > longest?.stretch.length ?? .zero
     else { return drafts }
-    return drafts + [Draft(LosesMajority(lapse: lapse), at: lapse.stretch.from, Weight.Step.setback)]
+    let recoveries = (facts.hasFaultsAmongPrimaries ? facts.recoveries : []).filter { own in
+      own.stretch.holds(at: lapse.stretch.from) && !lapse.outages.contains { $0.node == own.node }
+    }
+    return drafts + [
+      Draft(LosesMajority(lapse: lapse, recoveries: recoveries), at: lapse.stretch.from, Weight.Step.setback)
+    ]
   }
 
   /// Beginning and end in one step, where a leader is alone for a small part of the longest interruption.

@@ -58,7 +58,7 @@ extension RunFacts {
           standstills.isEmpty && writesUnproven.isEmpty
             ? none(isKnown: writesUnknown.isEmpty) : length(of: standstills),
           (begin > .zero && writesUnproven.first?.from == begin ? "of the time shown " : "")
-            + "in which no write could be \(words.commit.done)"))
+            + "in which \(words.noWrite(in: standstills, isPast: true))"))
     }
     if let powerless = weakness?.stretches ?? (isKnown ? timesOfStaleLeaders : nil) {
       numbers.append(

@@ -246,8 +246,15 @@ extension Discards: Description {
 /// "Four commands answered, the longest after 412 ms", "One of four commands not answered by the end."
 struct CommandsAnswered: Headline {
   let fates: [CommandFate]
+  /// Those that are too young to be counted.
+  var underWay: [CommandFate] = []
 
   func wordings(in words: Wording) -> [String] {
+    let plain = outcome(in: words)
+    return (underWay.isEmpty ? [] : plain.map { "\($0); \(Wording.word(underWay.count)) more under way" }) + plain
+  }
+
+  private func outcome(in words: Wording) -> [String] {
     let waits = fates.compactMap { fate in fate.done.map { $0 - fate.begun } }
     let all = Wording.count(fates.count, "command")
     guard waits.count == fates.count, let longest = waits.max() else {

@@ -53,6 +53,8 @@ struct LeaderCut: Remark {
   let place: Count?
   let leader: Leadership
   let majority: Majority
+  /// Those in force: the leader’s messages may then arrive where no answers come from.
+  var oneWayCuts: [Cut] = []
 
   func told(in words: Wording) -> Prose {
     let opening = words.opening(of: division.cut, place)
@@ -68,8 +70,9 @@ struct LeaderCut: Remark {
     }
     let isAlone = division.cut.sides.contains([leader.node])
     let (nobody, among) = division.reachesNonVoters ? ("no other voter", " among the voters") : ("nobody", "")
+    let verb = oneWayCuts.isEmpty ? "reaches" : "gets answers from"
     let reach =
-      others.isEmpty ? isAlone ? "is alone" : "reaches \(nobody)" : "reaches only \(words.list(others))\(among)\(share)"
+      others.isEmpty ? isAlone ? "is alone" : "\(verb) \(nobody)" : "\(verb) only \(words.list(others))\(among)\(share)"
     return say(
       "", opening,
       " \(name), \(words.leader.one)\(words.era("of", leader.term)), \(reach)\(majority.isKnown ? ": no majority" : "")."

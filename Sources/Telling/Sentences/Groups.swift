@@ -12,7 +12,11 @@ struct GroupsStall: Headline, Remark {
   private func subject(_ words: Wording) -> String {
     let (count, noun) = (blow.stalls.count, words.dialect.words[.group])
     if count == 1 { return "\(noun.one) \(words.text(blow.stalls[0].group, limit: 24))" }
-    if blow.others > 0 { return "\(Wording.word(count)) more \(noun.many)" }
+    return blow.others > 0 ? "\(Wording.word(count)) more \(noun.many)" : subject(words, count: count)
+  }
+
+  private func subject(_ words: Wording, count: Int) -> String {
+    let noun = words.dialect.words[.group]
     return count == blow.groups
       ? "\(count == 2 ? "both" : "all \(Wording.word(count))") \(noun.many)"
       : "\(Wording.share(count, of: blow.groups)) \(noun.many)"
@@ -29,7 +33,10 @@ struct GroupsStall: Headline, Remark {
     let cause =
       blow.outage.map { "\(words.name($0.node)) \(words.falls($0)): " } ?? blow.cut.map { _ in "The network is cut: " }
       ?? blow.disk.map { words.told($0) + ": " }
-    let plain = "\(subject(words)) cannot \(words.commit.many)\(length)"
+    let plain =
+      blow.others > 0 && blow.stalls.count > 1
+      ? "\(subject(words, count: blow.stalls.count + blow.others)) stall, \(Wording.word(blow.stalls.count)) of them\(length)"
+      : "\(subject(words)) cannot \(words.commit.many)\(length)"
     let opening = awaitsOtherFault ? "Several faults: " : cause
     return [namesCause ? opening.map { $0 + plain } : nil, Wording.capitalised(plain)].compactMap { $0 }
   }

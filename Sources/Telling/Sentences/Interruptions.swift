@@ -320,11 +320,14 @@ struct PassesLead: Remark {
 /// "With B and C down, no node reaches a majority."
 struct LosesMajority: Remark {
   let lapse: Standstill
+  /// Under way as it begins: those nodes run, and do not count.
+  var recoveries: [Recovery] = []
 
   func told(in words: Wording) -> Prose {
     let byState = Dictionary(grouping: lapse.outages) { words.isOfLogs ? "silent" : $0.isDown ? "down" : "paused" }
     let absent = byState.sorted { $0.key < $1.key }.map { "\(words.list(Set($1.map(\.node)).sorted())) \($0)" }
-    let faults = absent + (lapse.cuts.isEmpty ? [] : ["the network cut"])
+    let recovering = recoveries.isEmpty ? [] : ["\(words.list(recoveries.map(\.node).sorted())) still recovering"]
+    let faults = absent + recovering + (lapse.cuts.isEmpty ? [] : ["the network cut"])
     let opening = faults.isEmpty ? "Now " : "With \(faults.joined(separator: ", and ")), "
     return say(opening, "no node reaches a \(words.majority)", ".")
   }

@@ -166,9 +166,10 @@ struct CommittedOn: Sentence {
 
   func told(in words: Wording) -> String {
     let (count, holders) = (part.holders.count, part.holders)
-    let places = count == 0 ? "" : count == nodes.number ? ", held by all" : ", held by \(words.names(holders))"
-    return
-      "\(words.commit.done): \(words.entryFigures(part.length))\(places)\(isOfSome && count > 0 ? " of those shown" : "")"
+    let plain = "\(words.commit.done): \(words.entryFigures(part.length))"
+    if part.length == 0 && count == 0 { return plain }
+    let who = count == 0 ? "none" : count == nodes.number ? "all" : words.names(holders)
+    return "\(plain), held by \(who)\(isOfSome ? " of those shown" : "")"
   }
 }
 

@@ -59,13 +59,16 @@ struct TakesStepCutOff: Headline {
   func title(in words: Wording) -> String? { TakesStep.longest(of: wordings(in: words)) }
 }
 
-/// "B declares A dead, although A runs".
+/// "B declares A dead, although A runs behind a cut".
 struct DeclaresRunningDown: Headline {
   let milestone: Milestone
+  /// Between the two.
+  let cut: Cut?
 
   func wordings(in words: Wording) -> [String] {
     let deed = TakesStep(milestone: milestone).wordings(in: words)[1]
-    return ["\(deed), although \(milestone.peer.map(words.name) ?? "it") runs", "A node that runs is taken for dead"]
+    let plain = "\(deed), although \(milestone.peer.map(words.name) ?? "it") runs"
+    return (cut == nil ? [] : [plain + " behind a cut"]) + [plain, "A node that runs is taken for dead"]
   }
 }
 

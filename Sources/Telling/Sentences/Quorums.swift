@@ -13,7 +13,8 @@ struct OneDecision: Headline {
 
   func wordings(in words: Wording) -> [String] {
     let deed = words.deed(quorum, of: nodes)
-    guard quorum.kind == .transaction else { return [Wording.capitalised(deed)] }
+    let opensWithName = (quorum.members + [quorum.decider]).contains { deed.hasPrefix(words.name($0)) }
+    guard quorum.kind == .transaction else { return [opensWithName ? deed : Wording.capitalised(deed)] }
     let share = Wording.capitalised(Wording.share(quorum.members.count, of: nodes.number))
     if quorum.isOpen { return ["\(deed), having counted \(share.lowercased())", deed] }
     if outage != nil { return ["\(deed) as it restarts; it had counted \(share.lowercased())", deed] }
@@ -151,7 +152,8 @@ struct QuorumRow: Sentence {
   }
 
   private func instants(in words: Wording) -> [String] {
-    let time = quorum.count > 1 ? "\(quorum.at) to \(quorum.until)" : "\(quorum.isOpen ? "by" : "at") \(quorum.at)"
+    let (at, until) = (words.instant(quorum.at), words.instant(quorum.until))
+    let time = quorum.count > 1 ? "\(at) to \(until)" : "\(quorum.isOpen ? "by" : "at") \(at)"
     if quorum.before == 0 { return [time] }
     return [
       time + ", with \(quorum.before) \(words.dialect.words[.entry].form(quorum.before)) before",

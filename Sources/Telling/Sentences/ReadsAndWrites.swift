@@ -18,6 +18,9 @@ struct ReadsMeetWrites: Headline, Remark {
       let meeting =
         reads == 1
         ? "the read meets the last write in \(words.list(read.shared(with: write)))" : "every read meets the last write"
+      if mustMeet, all.hasStandIns {
+        return ["In spite of stand-ins, \(reads == 1 ? "the read" : "each of these reads") meets the last write"]
+      }
       return mustMeet
         ? ["\(rule): \(meeting)", "\(rule): the read meets the last write"]
         : ["\(rule), and yet \(reads == 1 ? "the" : "every") read meets the last write"]
@@ -45,6 +48,32 @@ struct ReadsMeetWrites: Headline, Remark {
     return Prose(
       "Row \(closest.read + 1) reads from \(Wording.count(asked, "node")), row \(closest.write + 1) waited for \(Wording.word(written)): "
         + "\(sum), \(outcome).")
+  }
+}
+
+/// "A read meets the last write only in C, whose disk has lost it".
+struct MeetInForgetful: Headline, Remark {
+  let write: Quorum
+  let read: Quorum
+  /// Between the two, one for each node that they share.
+  let disks: [DiskFault]
+
+  private func loss(_ words: Wording) -> String {
+    "\(words.list(disks.map(\.node))), whose \(disks.count == 1 ? "disk has" : "disks have") lost writes"
+  }
+
+  func wordings(in words: Wording) -> [String] {
+    [
+      "A read meets the last write only in \(loss(words))",
+      "A read meets the last write only on disks that have failed",
+    ]
+  }
+
+  func title(in words: Wording) -> String? { longTitle(in: words) }
+
+  func told(in words: Wording) -> Prose {
+    say(
+      "The ringed rows share only \(loss(words)) in between. ", "Quorums that meet help only while nodes remember", ".")
   }
 }
 

@@ -14,7 +14,9 @@ struct SpreadAccount: Description {
     }
     let half = spread.spread.half.map(by)
     let end = by(spread.spread.stretch.to)
-    var opening = spread.showsTelling ? "The news starts at \(words.list(spread.sources))" : ""
+    // A liar does not believe the version that it makes up.
+    let origin = spread.sources.isEmpty ? "in a message" : "at \(words.list(spread.sources))"
+    var opening = spread.showsTelling ? "The news starts \(origin)" : ""
     if nodeCount > 1 {
       var parts: [String] = []
       if let half, half != end, half != by(spread.spread.stretch.from) { parts.append("half know \(half)") }

@@ -10,7 +10,10 @@ struct TreesCompared: Sentence {
   func told(in words: Wording) -> String {
     let pair = "\(words.name(exchange.initiator)) and \(words.name(exchange.peer))"
     let trees = "Merkle trees of \(Wording.count(exchange.leafCount, "leaf", plural: "leaves", digits: true))"
-    return "\(pair) compare \(trees), \(exchange.stretch.from) to \(exchange.stretch.to)."
+    let (from, to) = (exchange.stretch.from, exchange.stretch.to)
+    // Late in a long run, both ends would read the same.
+    let ends = [from, to].map { "\(from)" == "\(to)" ? $0.text(within: .milliseconds(1)) : "\($0)" }
+    return "\(pair) compare \(trees), \(ends[0]) to \(ends[1])."
   }
 }
 

@@ -1,5 +1,6 @@
 import Dialects
 public import Facts
+import Timelines
 
 // Every number in these sentences is counted from the changes of state that are drawn.
 
@@ -24,7 +25,7 @@ extension StateHistory {
 
   private var lesson: any StateSentence {
     let nodes = Count("nodes", stays.count)
-    switch machine.tale {
+    switch beginsWithArrivals ? nil : machine.tale {
     case .candidacies:
       let trying = machine.states.firstIndex { $0.look == .trying } ?? 1
       return CandidaciesEnd(
@@ -37,20 +38,29 @@ extension StateHistory {
         prepared: entries(1), committed: entries(looks.lastIndex(of: .done) ?? 2),
         aborted: entries(looks.lastIndex(of: .failed) ?? 3), nodes: nodes)
     case .news: return NewsTakesHold(heard: entries(1), nodes: nodes)
-    case .progress where !furthest.isEmpty: return NodesReach(states: furthest, nodes: nodes)
+    case .progress where !furthestStates.isEmpty: return NodesReach(states: furthestStates.map(entries), nodes: nodes)
     case .progress, nil:
       let changes = transitions.filter { $0.from != nil && $0.from != $0.to }.reduce(0) { $0 + $1.count }
       return StatesChange(changes: Count("changes of state", changes), most: mostTaken, hasFalls: !falls.isEmpty)
     }
   }
 
+  /// Whether a window opens with nodes that are at an end, or as far as any gets in it: a count of those who get there would be read as one
+  /// of all who are.
+  private var beginsWithArrivals: Bool {
+    guard window.from > .zero, [.transaction, .progress].contains(machine.tale) else { return false }
+    let goals = machine.states.indices.filter { [.done, .failed].contains(machine.states[$0].look) } + furthestStates
+    return stays.contains { stay in stay.spells.first.map { $0.from == window.from && goals.contains($0.share) } == true
+    }
+  }
+
   /// See ``StateTale/progress``.
-  private var furthest: [StateEntries] {
+  private var furthestStates: [Int] {
     let reached = machine.states.indices.filter {
       machine.states[$0].look != .plain && entries($0).times > 0 && count(from: nil, to: $0) == 0
     }
     let ends = reached.filter { [.done, .failed].contains(machine.states[$0].look) }
-    return (ends.isEmpty ? reached.suffix(1) : ends.suffix(2)).map(entries)
+    return ends.isEmpty ? reached.suffix(1) : ends.suffix(2)
   }
 
   private var waysTaken: WaysTaken { WaysTaken(ways: changes.filter { $0.from != nil }) }

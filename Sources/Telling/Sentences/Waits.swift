@@ -1,0 +1,39 @@
+import Facts
+import Timelines
+
+/// "D crashes; the request for x=2 waits 200 ms, to the end", "Two faults; three requests wait to the end."
+struct LeftWaiting: Headline {
+  /// Without any answer, in order; one at least.
+  let requests: [ClientRequest]
+  /// With ``cuts``, the faults that are not over when the first of them arrives; one at least.
+  let outages: [Outage]
+  let cuts: [Cut]
+  let run: Span
+
+  func wordings(in words: Wording) -> [String] {
+    let count = outages.count + cuts.count
+    let fault =
+      count > 1
+      ? Wording.capitalised(Wording.count(count, "fault"))
+      : outages.first.map { "\(words.name($0.node)) \(words.falls($0))" } ?? "The network is cut"
+    let wait = "waits \(run.end - requests[0].at), to the end"
+    let waits =
+      requests.count > 1
+      ? ["\(Wording.count(requests.count, "request")) wait to the end"]
+      : ["the request for \(words.value(requests[0].text)) \(wait)", "a request \(wait)"]
+    return waits.map { "\(fault); \($0)" } + waits.suffix(1).map(Wording.capitalised)
+  }
+
+  func title(in words: Wording) -> String? { longTitle(in: words) }
+}
+
+/// "B has not answered the request for x=2 by the end."
+struct StillWaits: Remark {
+  let request: ClientRequest
+  let run: Span
+
+  func told(in words: Wording) -> Prose {
+    let node = words.name(request.attempts[request.attempts.count - 1].node)
+    return say("", "\(node) has not answered", " the request for \(words.value(request.text)) \(words.byTheEnd).")
+  }
+}
