@@ -1,0 +1,1 @@
+{"protocol": "raft", "nodes": 3, "duration": "10min", "clients": [{"name": "c", "asks": ["x={n}", "get x"], "after": "100ms", "start": "395s", "count": 30}], "events": [{"at": "397s", "crash": "leader"}, {"at": "411s", "restart": "stopped"}]}

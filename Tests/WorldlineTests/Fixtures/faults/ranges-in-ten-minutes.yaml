@@ -1,0 +1,1 @@
+{"protocol": "multi-raft", "nodes": 4, "duration": "10min", "events": [{"at": "300s", "crash": "A"}, {"at": "316s", "restart": "A"}]}
