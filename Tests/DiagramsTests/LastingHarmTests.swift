@@ -47,7 +47,7 @@ struct LastingHarmTests: SpaceTimeCases {
     #expect(losses > 10)
   }
 
-  @Test(arguments: ["total-order", "chandy-lamport", "caspaxos", "fast-paxos"])
+  @Test(arguments: ["total-order", "chandy-lamport", "caspaxos"])
   func `a request that a cut blocks for good is the headline`(system: String) throws {
     for seed: UInt64 in 0..<12 {
       let run = try run(

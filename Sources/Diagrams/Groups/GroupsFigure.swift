@@ -16,9 +16,7 @@ enum GroupsFigure {
     _ facts: RunFacts, _ options: FigureOptions, _ measurer: any TextMeasurer
   ) throws(DiagramError) -> Scene {
     guard options.width >= narrowest else { throw .tooNarrow(width: options.width, minimum: narrowest) }
-    let stalls = facts.groupHistory?.stalls.flatMap { [$0.stretch.from, $0.stretch.to] } ?? []
-    let isLate = facts.groupHistory?.latestStarts.contains { (($0.at ?? facts.end) - .zero) * 10 > facts.end - .zero }
-    let seen = (isLate == true ? options : options.narrowed(to: stalls, of: facts)).seen(of: facts)
+    let seen = options.narrowed(to: incidents(of: facts), of: facts).seen(of: facts)
     guard seen.begin < seen.end else { throw .emptyWindow(from: seen.begin, to: seen.end, end: facts.end) }
     guard let history = seen.groupHistory, !history.groups.isEmpty else {
       throw .nothingToShow(figure: "groups", reason: "no node has a role in a group in what is drawn")
@@ -45,6 +43,14 @@ enum GroupsFigure {
     scene.messages.total = facts.timeline.messages.count
     scene.messages.outside = scene.messages.total
     return scene
+  }
+
+  /// When groups stall, split, merge or start late, and when faults begin and end.
+  private static func incidents(of facts: RunFacts) -> [Instant] {
+    guard let history = facts.groupHistory else { return [] }
+    let starts = history.latestStarts.map { $0.at ?? facts.end }.filter { ($0 - .zero) * 10 > facts.end - .zero }
+    return history.stalls.flatMap { [$0.stretch.from, $0.stretch.to] } + history.changes.map(\.at)
+      + facts.faults.flatMap { $0.isOpen ? [$0.from] : [$0.from, $0.to] } + starts.flatMap { [.zero, $0] }
   }
 }
 

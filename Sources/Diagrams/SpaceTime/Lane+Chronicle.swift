@@ -63,19 +63,23 @@ extension Lane {
     guard stretch.condition == .up(.leader), !story.dialect.capabilities.has(.decree), !story.hasFlappingLinks,
       let lead = story.facts.leaderships.last(where: { $0.node == node && $0.stretch.from <= stretch.from })?.stretch
     else { return [stretch] }
+    // Answers that are on their way as a fault strikes only put its effect off.
     let flight = story.facts.isImported ? .zero : story.typicalLatency * 6
     let commits = (story.nodeEvents[node] ?? []).filter { $0.kind == .commit }.map(\.time)
+    let standstills = Set(story.facts.isImported ? [] : story.facts.unwritable.map(\.from))
     var gaps: [Facts.Stretch] = []
     for gap in story.timesOutOfPower(of: node, from: lead.from, to: lead.to) {
       let isDeserted = story.showsDecisive && !story.facts.isImported && lead.from < gap.from && gap.to == lead.to
       let isStalled = story.facts.leaderStalls.contains { $0.node == node && $0.stretch.from == gap.from }
       // Followers that leave it just after a heal do so because of the cut.
       let goesOn = gaps.last.map { gap.from - $0.to < flight } ?? false
+      // Where another leader can commit, this one may be able to as well.
+      let isStandstill = standstills.contains(gap.from)
       let isStruck =
         story.facts.faults.contains { $0.from == gap.from }
-        || story.facts.membershipChanges.contains { $0.at == gap.from }
-      // Where logs tell of a commit in it, the gap is in doubt; in a simulation it is hollow from the last commit on.
-      let isBelied = story.facts.isImported && commits.contains { gap.from < $0 && $0 < gap.to }
+        || isStandstill && story.facts.membershipChanges.contains { $0.at == gap.from }
+      // In a standstill it may commit what it has taken before, and is hollow from then on.
+      let isBelied = !isStandstill && commits.contains { gap.from + flight < $0 && $0 < gap.to }
       if isDeserted || isStalled || goesOn || isStruck, !isBelied { gaps.append(gap) }
     }
     // Logs tell when a fault began and ended only within bounds.

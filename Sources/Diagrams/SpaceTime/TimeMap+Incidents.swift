@@ -15,6 +15,9 @@ extension TimeMap {
   /// The width of one of many tears, and of the routine before and after it, in pixels. Who leads when a fault comes is seen after it.
   private static let narrow = (fold: 26.0, before: 7.0, after: 19.0)
 
+  /// In a shorter fault, single messages are seen and tell of it.
+  private static let latenciesOfLongFault: Int64 = 1_000
+
   /// Between the disc of a note and the tear after it, in pixels.
   private static let roomOfDisc = 16.0
 
@@ -50,7 +53,9 @@ extension TimeMap {
     // Nor is a long fault worth being to scale where that makes hairlines of the others, or of every standstill.
     let standstill = story.facts.unwritable.filter { !$0.isStartUp }.map(\.length.microseconds).max()
     if isCramped || torn == nil && standstill.map({ Double($0) * scale < 2 }) == true, let usual = story.usualFault,
-      story.facts.faults.contains(where: { $0.length > usual * 3 }),
+      story.facts.faults.contains(where: {
+        $0.length > max(usual * 3, story.typicalLatency * Self.latenciesOfLongFault)
+      }),
       let pauses = story.pausesBetweenIncidents(and: marked, isWorkRoutine: true, longestFault: usual * 3)
     {
       let few = TimeMap(story, tearingSomeOf: pauses, start: start, length: length)

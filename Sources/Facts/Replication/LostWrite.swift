@@ -65,6 +65,7 @@ private struct WriteReplay {
     var value: String
     var node: NodeID
     var at: Instant
+    var isOfSet: Bool
     var isAcknowledged = false
     var isSuperseded = false
   }
@@ -78,10 +79,10 @@ private struct WriteReplay {
   private let timeline: Timeline
   private var writes: [Write] = []
   private var replicas: [[String: Holding]]
-  /// What each message with records carries: what its sender held when it sent it.
+  /// What each message with records carries while it is on its way: what its sender held when it sent it.
   private var cargo: [MessageID: [String: Holding]] = [:]
-  /// Those of them that have neither arrived nor been lost.
-  private var underWay: Set<MessageID> = []
+  /// By message: its last event, after which its cargo is not needed. Only looked up.
+  private var lastEvents: [MessageID: Int] = [:]
   /// By node, the event of the request that it is taking up.
   private var asked: [Int?]
   /// By request, its write.
@@ -95,6 +96,9 @@ private struct WriteReplay {
 
   init(_ timeline: Timeline) {
     self.timeline = timeline
+    for (index, event) in timeline.events.enumerated() where event.kind == .receive || event.kind == .drop {
+      lastEvents[event.message] = index
+    }
     replicas = Array(repeating: [:], count: timeline.nodes.count)
     hasReverts = timeline.events.indices.contains { timeline.key(ofEvent: $0, thatIs: .reverted) != nil }
     past = Array(repeating: [:], count: timeline.nodes.count)
@@ -103,6 +107,11 @@ private struct WriteReplay {
 
   mutating func absorb(_ index: Int) {
     let event = timeline.events[index]
+    defer {
+      if event.kind == .receive || event.kind == .drop, lastEvents[event.message] == index {
+        cargo[event.message] = nil
+      }
+    }
     guard event.node != .network else { return }
     let node = Int(event.node.index)
     switch event.kind {
@@ -118,12 +127,8 @@ private struct WriteReplay {
         write(asRequested: request, event)
       }
       remember(key, at: node, as: event.number)
-    case .send:
-      cargo[event.message] = records(in: event.message, of: node)
-      if cargo[event.message] != nil { underWay.insert(event.message) }
-    case .drop: underWay.remove(event.message)
+    case .send: cargo[event.message] = records(in: event.message, of: node)
     case .receive:
-      underWay.remove(event.message)
       for (key, carried) in cargo[event.message] ?? [:] { merge(carried, under: key, at: node) }
     case .note where timeline.isWipe(index):
       for key in replicas[node].keys { fallBack(to: nil, under: key, event, isWiped: true) }
@@ -136,10 +141,13 @@ private struct WriteReplay {
 
   /// The acknowledged writes that nobody holds any more and that none superseded which knew of them.
   func losses(sparingThoseUnderWay: Bool) -> [LostWrite] {
-    let places = replicas + (sparingThoseUnderWay ? underWay.compactMap { cargo[$0] } : [])
+    let places = replicas + (sparingThoseUnderWay ? Array(cargo.values) : [])
     let held = Set(places.flatMap { $0.values.flatMap(\.live) })
+    // Who adds or removes the same element elsewhere has done what was asked for.
+    let effects = Set(held.map { writes[$0] }.filter(\.isOfSet).map(\.text))
     return writes.indices.compactMap { number in
       let write = writes[number]
+      if write.isOfSet, effects.contains(write.text) { return nil }
       guard write.isAcknowledged, !write.isSuperseded, !held.contains(number), let loss = givenUp[number] else {
         return nil
       }
@@ -171,7 +179,10 @@ private struct WriteReplay {
     holding.known.insert(writes.count)
     holding.live = holding.live.subtracting(replaced).union([writes.count])
     (replicas[node][key], requests[timeline.events[request].number]) = (holding, writes.count)
-    writes.append(Write(text: text, key: key, value: value, node: event.node, at: event.time))
+    writes.append(
+      Write(
+        text: text, key: key, value: value, node: event.node, at: event.time,
+        isOfSet: function == "add" || function == "remove"))
   }
 
   /// A write stays unless the other side has heard of it and no longer holds it.

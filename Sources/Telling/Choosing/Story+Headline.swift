@@ -45,8 +45,10 @@ extension Story {
       let calm = NobodySuspected(suspicions: Count("suspicions", 0), outages: facts.outages)
       return (calm, calm.wordings(in: words)[0])
     }
-    // Beside a fault, how many messages there are is no lesson.
-    if !facts.isImported, !facts.faults.isEmpty, let remark = weightiestRemark(), let title = remark.title(in: words) {
+    // Beside a fault, any step of the protocol says more than how many messages there are.
+    if !facts.isImported, !facts.faults.isEmpty, let remark = weightiestRemark(where: { $0 is TakesStep }),
+      let title = remark.title(in: words)
+    {
       return (remark, title)
     }
     return (messagesCounted, plainCount)

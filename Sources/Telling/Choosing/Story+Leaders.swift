@@ -54,7 +54,9 @@ extension Story {
     let change = facts.membershipChanges.last {
       $0.at <= leadership.stretch.to && ($0.left + $0.joined).contains(leadership.node)
     }
-    let removal = !facts.isImported && change?.left.contains(leadership.node) == true ? change : nil
+    // It need not know what a rival has changed.
+    let votes = facts.membership(of: leadership.node, at: leadership.stretch.to).electors.contains(leadership.node)
+    let removal = !facts.isImported && !votes && change?.left.contains(leadership.node) == true ? change : nil
     return Draft(
       GivesUp(leadership: leadership, cut: cut, removal: removal), at: leadership.stretch.to, node: leadership.node,
       removal == nil ? Weight.givesUp(isCutOff: cut != nil) : Weight.members(1))

@@ -10,7 +10,7 @@ extension Story {
     let heading = facts.milestones.filter {
       (tells($0) == .headline || tells($0) == .calm && isCalm) && namesOnlyShown($0)
     }
-    if let wrong = heading.first(where: isWrongVerdict) {
+    if let wrong = heading.first(where: declaresRunningDown) {
       return DeclaresRunningDown(milestone: wrong, cut: cut(misleading: wrong))
     }
     guard let first = heading.min(by: { $0.rank < $1.rank }), !isOvertaken(first), !areStepsRoutine else { return nil }
@@ -35,8 +35,8 @@ extension Story {
     return TakesStepCutOff(milestone: first, cut: cut, leadership: lead)
   }
 
-  /// Whether it declares a node down that has run all the time.
-  private func isWrongVerdict(_ milestone: Milestone) -> Bool {
+  /// Whether it declares a node down that has run all the time, without so much as a pause.
+  private func declaresRunningDown(_ milestone: Milestone) -> Bool {
     facts.isWrongVerdict(milestone) && !facts.isImported && facts.begin == .zero
       && !facts.outages.contains { $0.node == milestone.peer && $0.stretch.from <= milestone.at }
   }

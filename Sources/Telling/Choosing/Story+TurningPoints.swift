@@ -19,13 +19,13 @@ extension Story {
     guard saysLittle else { return headline }
     if let turn = turningPoint(), turn.title(in: words) != nil, isOfShown(turn) { return turn }
     // Of logs it is news for how long a lead is proven.
-    return headline is LeadsThroughout && !facts.isImported ? weightiestRemark() ?? headline : headline
+    return headline is LeadsThroughout && !facts.isImported && !run.isWhole ? weightiestRemark() ?? headline : headline
   }
 
-  /// Of a part of a run that has no lesson: the weightiest remark on what happens in it, of those that fit into a line.
-  func weightiestRemark() -> RemarkHeads? {
+  /// Of a run or a part of it that has no lesson: the weightiest remark on what happens in it, of those that fit into a line.
+  func weightiestRemark(where isWanted: (any Remark) -> Bool = { _ in true }) -> RemarkHeads? {
     guard facts.shown == nil else { return nil }
-    let news = withLikesToldOnce(allRemarks()).filter { $0.at > facts.begin }
+    let news = withLikesToldOnce(allRemarks()).filter { $0.at > facts.begin && isWanted($0.sentence) }
     let ranked = news.enumerated().sorted { ($1.element.weight, $0.offset) < ($0.element.weight, $1.offset) }
     return ranked.lazy.compactMap { heading($0.element) }.first { $0.title(in: words) != nil }
   }

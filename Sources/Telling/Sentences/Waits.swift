@@ -1,11 +1,12 @@
 import Facts
 import Timelines
 
-/// "D crashes; the request for x=2 waits 200 ms, to the end", "Two faults; three requests wait to the end."
+/// "D crashes; the request for x=2 waits 200 ms, to the end", "Two faults; three requests are not answered by the end."
 struct LeftWaiting: Headline {
-  /// Without any answer, in order; one at least.
-  let requests: [ClientRequest]
-  /// With ``cuts``, the faults that are not over when the first of them arrives; one at least.
+  let request: ClientRequest
+  /// With it, all that have no answer.
+  let all: [ClientRequest]
+  /// With ``cuts``, the faults that bear on its wait; one at least.
   let outages: [Outage]
   let cuts: [Cut]
   let run: Span
@@ -16,11 +17,11 @@ struct LeftWaiting: Headline {
       count > 1
       ? Wording.capitalised(Wording.count(count, "fault"))
       : outages.first.map { "\(words.name($0.node)) \(words.falls($0))" } ?? "The network is cut"
-    let wait = "waits \(run.end - requests[0].at), to the end"
+    let wait = "waits \(run.end - request.at), to the end"
     let waits =
-      requests.count > 1
-      ? ["\(Wording.count(requests.count, "request")) wait to the end"]
-      : ["the request for \(words.value(requests[0].text)) \(wait)", "a request \(wait)"]
+      all.count > 1
+      ? ["\(Wording.count(all.count, "request")) are not answered \(words.byTheEnd)"]
+      : ["the request for \(words.value(request.text)) \(wait)", "a request \(wait)"]
     return waits.map { "\(fault); \($0)" } + waits.suffix(1).map(Wording.capitalised)
   }
 

@@ -1,0 +1,1 @@
+{protocol: caspaxos, nodes: 5, duration: 2s, events: [{at: 50ms, partition: [[A,B],[others]]},{at: 100ms, propose: "x=1", to: A},{at: 120ms, propose: "y=1", to: A},{at: 150ms, propose: "z=1", to: B},{at: 300ms, pause: B},{at: 310ms, resume: B},{at: 1600ms, propose: "w=1", to: A}]}

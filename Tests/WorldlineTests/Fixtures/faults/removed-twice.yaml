@@ -1,0 +1,1 @@
+{protocol: crdt, nodes: 3, duration: 1500ms, events: [{at: 20ms, propose: "add s a", to: A},{at: 400ms, partition: [[C],[others]]},{at: 480ms, propose: "remove s a", to: C},{at: 500ms, propose: "remove s a", to: A},{at: 600ms, crash: C},{at: 650ms, wipe: C},{at: 700ms, restart: C},{at: 800ms, heal: all}]}
