@@ -19,8 +19,10 @@ public struct SweepTally: Sendable {
   /// By combination.
   private var failures: [Int]
   private var ruleBreakers: [Int]
+  private var dataLosers: [Int]
 
   private static let (violations, end) = (MeasureCatalog.column(of: "violations"), MeasureCatalog.column(of: "end"))
+  private static let lostWrites = MeasureCatalog.column(of: "lost-writes")
   private static let atRest = MeasureCatalog.column(of: MeasureCatalog.atRest.name)
 
   /// Of no row yet. It counts `measures`, which have to be among those of `plan`; with none it only looks for broken rules.
@@ -31,7 +33,7 @@ public struct SweepTally: Sendable {
     }
     counters = Array(repeating: ValueCounter(), count: plan.combinations.count * measures.count)
     failures = plan.combinations.map { _ in 0 }
-    ruleBreakers = failures
+    (ruleBreakers, dataLosers) = (failures, failures)
   }
 
   /// Counts `rows`, in O(1) for each of their values.
@@ -56,6 +58,7 @@ public struct SweepTally: Sendable {
         firstFailure = firstFailure ?? row
       }
       let breaksRule = row.values[Self.violations] ?? 0 > 0
+      if row.values[Self.lostWrites] ?? 0 > 0 { dataLosers[row.combination] += 1 }
       if breaksRule { ruleBreakers[row.combination] += 1 }
       if row.failure != nil || breaksRule {
         broken = ((broken?.count ?? 0) + 1, broken?.first ?? row)
@@ -78,7 +81,7 @@ public struct SweepTally: Sendable {
       rows: statistics(of: measure).enumerated().map { index, statistics in
         MeasuredTable.Row(
           settings: plan.combinations[index].map(\.parameter), statistics: statistics, failures: failures[index],
-          ruleBreakers: ruleBreakers[index])
+          ruleBreakers: ruleBreakers[index], dataLosers: dataLosers[index])
       })
   }
 }

@@ -67,7 +67,8 @@ enum Yardstick: String {
       let length =
         Wording.roughLength(inAll: [stretch]) ?? "\(stretch.isOpen ? "≥ " : "")\(stretch.length)"
       let wordings =
-        lack.map { ["\($0) for \(length)", length] } ?? (index == 0 ? ["\(rawValue.dropLast()) 1"] : []) + [
+        lack.map { ["\($0) for \(length)", length] }
+        ?? (index == 0 ? [self == .ballots ? "attempt 1" : "election 1"] : []) + [
           "\(index + 1)"
         ]
       mark(along, lanes, on: &canvas)

@@ -98,8 +98,14 @@ extension DrawnRun {
   func stages(among lines: [Arrow]) -> [Stage] {
     if !facts.violations.isEmpty, facts.liars.isEmpty { return stages { _ in true } }
     let (ends, last) = (Set(lines.flatMap { [$0.departure, $0.arrival] }), told.map(\.at).max() ?? to)
-    return stages { alike in
+    let own = stages { alike in
       alike.contains { $0.from <= from || $0.from <= last && ends.contains(NodeStep(node: $0.node, at: $0.from)) }
+    }
+    // Among liars, a lane that went bare after its stage would seem to have given up.
+    let overs = Set((facts.liars.isEmpty ? [] : own).map { NodeStep(node: $0.node, at: $0.to) })
+    return stages { alike in
+      own.contains { $0.words == alike[0].words }
+        || alike.contains { overs.contains(NodeStep(node: $0.node, at: $0.from)) }
     }
   }
 

@@ -17,7 +17,7 @@ struct TrafficBars {
   /// that a gist spares.
   private var binned = 0
   private var folded = 0
-  private var spared = (all: 0, byChance: 0, offLanes: 0, inOutages: 0)
+  private var spared = (all: 0, byChance: 0, atCuts: 0, offLanes: 0, inOutages: 0)
   /// Whether any is known to be lost.
   private var hasLosses = false
   /// The largest counts.
@@ -72,6 +72,7 @@ struct TrafficBars {
         spared.all += once
         if rows[Int(node.index)] == nil { spared.offLanes += once }
         if isByChance { spared.byChance += once }
+        if arrow.fate == .lost(.partition), arrow.messageClass == .ask { spared.atCuts += once }
         if isInOutage, !story.isChronicle { spared.inOutages += once }
         continue
       }
@@ -194,6 +195,10 @@ struct TrafficBars {
   var leftOut: [Page.LegendEntry] {
     guard spared.all > 0 else { return [] }
     let chance = spared.byChance > 0 ? ", \(spared.byChance.formattedWithSeparators) of them lost by chance" : ""
+    // Where nobody leads there are no bars, and it would seem that nothing is lost.
+    let asks =
+      spared.atCuts * 20 > spared.all
+      ? ", \(spared.atCuts.formattedWithSeparators) of them requests that cuts stop" : ""
     let what =
       switch spared.all {
       case 1: "message"
@@ -202,7 +207,10 @@ struct TrafficBars {
       default: "replies and others"
       }
     return [
-      Page.LegendEntry(words: "not in bars: \(spared.all.formattedWithSeparators) \(what)\(chance)", swatchWidth: -7) {
+      Page.LegendEntry(
+        words: "not in bars: \(spared.all.formattedWithSeparators) \(what)\(chance.isEmpty ? asks : chance)",
+        swatchWidth: -7
+      ) {
         _, _ in
       }
     ]

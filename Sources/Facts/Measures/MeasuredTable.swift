@@ -12,13 +12,18 @@ public struct MeasuredTable: Sendable {
     public var failures: Int
     /// Runs that break a rule of their protocol; their values count like any other.
     public var ruleBreakers: Int
+    /// Runs that lose an acknowledged write, as far as that is measured.
+    public var dataLosers: Int
 
     /// `failures` are among the missing values of `statistics`.
-    public init(settings: [Header.Parameter], statistics: Statistics, failures: Int, ruleBreakers: Int = 0) {
+    public init(
+      settings: [Header.Parameter], statistics: Statistics, failures: Int, ruleBreakers: Int = 0, dataLosers: Int = 0
+    ) {
       self.settings = settings
       self.statistics = statistics
       self.failures = failures
       self.ruleBreakers = ruleBreakers
+      self.dataLosers = dataLosers
     }
   }
 

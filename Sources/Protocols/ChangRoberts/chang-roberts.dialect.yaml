@@ -40,4 +40,4 @@ principles:
   steps:
     passes-on: "The nodes are a ring: each sends to the next, the last to the first."
     replaces: Only the highest number gets all the way round.
-    comes-back: A second lap tells all who has won.
+    comes-back: A second lap is to tell all who has won.

@@ -54,6 +54,12 @@ extension Story {
     let won = later.first(where: \.isWon)
     // Somebody leads whose election is not seen.
     if won == nil, !facts.leaderships.isEmpty { return nil }
+    // Without any winner, a count of some would be read as one of all.
+    if won == nil,
+      facts.elections.contains(where: { $0.outcome != .open && (!episodes.isSplit($0) || hung.contains($0.term)) })
+    {
+      return nil
+    }
     // Where leaders come and go, those between two of them are not the lesson.
     if facts.leaderships.count > 6 || tellsOfTakeovers { return nil }
     let tries = facts.elections.prefix { !$0.isWon }

@@ -69,7 +69,7 @@ public struct ComparedNumber: Sendable {
     // Whoever is observed for longer sends, loses and answers more.
     let lengths = facts.map { $0.end.microseconds }
     let areOfOneLength = (lengths.max() ?? 0) * 10 <= (lengths.min() ?? 0) * 11
-    // Numbers of ballots belong to nodes, so that they say nothing beside terms.
+    // Numbers of ballots belong to nodes, so that they say nothing beside terms; and terms are not counted from a zero.
     let areOfOneSystem = Set(facts.map(\.header.system)).count == 1
     // Logs leave out what is routine.
     let imports = facts.count { if case .imported = $0.header.source { true } else { false } }
@@ -87,7 +87,7 @@ public struct ComparedNumber: Sendable {
         continue
       }
       if !areOfOneLength || !areOfOneOrigin, growing.contains(measure.name) { continue }
-      if !areOfOneSystem, measure.name == "max-term" { continue }
+      if !areOfOneSystem || facts.contains(where: { $0.zero > .zero }), measure.name == "max-term" { continue }
       // How many nodes something reached says nothing where there are more of them.
       if !isOfOneSize, ["coverage", "nodes-that-decide"].contains(measure.name) { continue }
       // News that die out early are not fast.
@@ -131,6 +131,16 @@ public struct ComparedNumber: Sendable {
       let values = facts.map(measure.value)
       return values.allSatisfy { $0 ?? 0 > 0 } ? ComparedValues(measure, labels, values) : nil
     }
+  }
+
+  /// The time without writes, where it is the same in all runs while a leader without its quorum makes one of them look better.
+  static func sharedStandstill(of facts: [RunFacts], labels: [String]) -> ComparedValues? {
+    guard facts.contains(where: isFlatteredByOffice),
+      let measure = measures.first(where: { $0.name == "time-without-writes" })
+    else { return nil }
+    let number = ComparedNumber(measure, facts, labels)
+    return Set(number.digits).count == 1 && !number.values.contains(nil) && !number.isCutShort.contains(true)
+      ? number.compared : nil
   }
 
   /// What the cases of which these are runs are compared by in place of `measure`, which may flatter some of their systems.

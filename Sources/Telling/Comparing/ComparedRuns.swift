@@ -186,11 +186,14 @@ public struct ComparedRuns: Sendable {
   }
 
   /// But for that which the headline tells; none for a single run, which has its own.
-  private var sharedHarms: [HarmsOfAllRuns] {
+  private var sharedHarms: [any TableSentence] {
     guard runs.count > 1 else { return [] }
     let told = headlineNumber
     let harms = ComparedNumber.shared(by: facts, labels: names).filter { $0.measure.title != told }
-    return harms.isEmpty ? [] : [HarmsOfAllRuns(harms: harms)]
+    let standstill = ComparedNumber.sharedStandstill(of: facts, labels: names).map {
+      NumberOfEachRun(number: $0, isCutShort: runs.map { _ in false }, ranges: runs.map { _ in nil })
+    }
+    return (harms.isEmpty ? [] : [HarmsOfAllRuns(harms: harms)]) + (standstill.map { [$0] } ?? [])
   }
 
   private var about: RunsAbout { RunsAbout(summaries: stories.map { $0.summary() }, source: sources.shared) }

@@ -127,7 +127,7 @@ package struct QuorumTelling {
       $0.kind.losesWrites && overlap.shared.contains($0.node) && $0.at <= second.at
     }
     if facts.violations.isEmpty, !forgets, first.term < second.term, [.election, .promises].contains(second.kind) {
-      return WitnessRemembers(first: first, second: second, overlap: overlap)
+      return WitnessRemembers(first: first, second: second, overlap: overlap, liars: facts.liars)
     }
     return AllQuorumsShare(overlap: overlap, violations: facts.violations, first: first)
   }

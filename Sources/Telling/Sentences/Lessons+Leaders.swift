@@ -334,8 +334,9 @@ struct SeveralTroubles: Headline {
     parts.append(tried)
     if split > 0 { parts.append("\(Wording.word(split)) split") }
     if cuts.count > 1, crashes.number + stops.number == 0, Set(cuts.map(\.sides)).count == 1 {
-      // The first one began with the run.
-      let later = elections.filter { $0.start >= cuts[0].stretch.from }.count
+      // The first one began with the run, and those long after the last heal have other causes.
+      let (first, last) = (cuts[0].stretch.from, cuts.map(\.stretch.to).max() ?? run.end)
+      let later = elections.count { $0.start >= first && $0.start <= last + (last - first) }
       let cost = Wording.capitalised("\(Wording.count(cuts.count, "cut")) cost \(Wording.count(later, words.election))")
       return [later > 0 ? cost : "The same cut \(Wording.count(cuts.count, "time"))", "\(span), \(tried)"]
     }

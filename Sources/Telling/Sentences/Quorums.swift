@@ -86,9 +86,14 @@ struct WitnessRemembers: Headline {
   let first: Quorum
   let second: Quorum
   let overlap: QuorumOverlap
+  /// Their word proves nothing.
+  let liars: [LiarCount]
 
-  /// One that did not count is the better one.
-  var witness: NodeID? { overlap.shared.first { $0 != first.decider && $0 != second.decider } ?? overlap.shared.first }
+  /// An honest one; one that did not count is the better one.
+  var witness: NodeID? {
+    let honest = overlap.shared.filter { node in !liars.contains { $0.node == node } }
+    return honest.first { $0 != first.decider && $0 != second.decider } ?? honest.first ?? overlap.shared.first
+  }
 
   func wordings(in words: Wording) -> [String] {
     let (then, now) = (words.dialect.short(first.term), words.dialect.short(second.term))

@@ -28,10 +28,15 @@ struct SpreadSummary: Sentence {
     let faults = troubles.phrases(in: words).joined(separator: "; ")
     if !faults.isEmpty { sentences.append((troubles.openWithName ? faults : Wording.capitalised(faults)) + ".") }
     if run.isWhole, !spread.isFinal, !spread.unreachedAlive.isEmpty, spread.barrier?.cut.stretch.isOpen != true {
+      // After so long a time, nothing says that it is only the end of the run which keeps it from them.
+      let silence = run.end - spread.spread.stretch.to
+      let open =
+        silence * 10 > run.length * 9
+        ? "Nobody else hears in the last \(silence)." : "The run ends while more might still hear."
       sentences.append(
         spread.isWalledIn
           ? "No way over running nodes leads to the others."
-          : spread.hasDiedOut ? "All that know have stopped telling." : "The run ends while more might still hear.")
+          : spread.hasDiedOut ? "All that know have stopped telling." : open)
     }
     if !run.isWhole { sentences.append("\(Wording.capitalised(words.part(run))).") }
     if let seed { sentences.append("Seed \(seed.number).") }

@@ -25,7 +25,7 @@ public struct TableReport: Sendable {
   public let headline: String
   /// What the headline claims.
   let claims: [Claim]
-  /// How many runs break a rule, if any do; scenario, seeds and settings.
+  /// How many runs break a rule or lose data, if any do; scenario, seeds and settings.
   public let subtitle: String
   /// What the rows differ in: "election timeout"; empty when nothing does.
   public let parameter: String
@@ -61,9 +61,14 @@ extension MeasuredTable {
 
   /// "A rule is broken in 6 of 40 runs. ", which no other measure would show.
   fileprivate var warning: String {
-    let (broken, all) = (rows.reduce(0) { $0 + $1.ruleBreakers }, rows.count * runsPerRow)
-    if broken == 0 || measure.name == "violations" { return "" }
-    return "A rule is broken\(all == 1 ? "" : " in \(Wording.digits(broken)) of \(Wording.digits(all)) runs"). "
+    let all = rows.count * runsPerRow
+    let harms = [
+      (measure: "violations", words: "A rule is broken", runs: rows.reduce(0) { $0 + $1.ruleBreakers }),
+      (measure: "lost-writes", words: "Data are lost", runs: rows.reduce(0) { $0 + $1.dataLosers }),
+    ]
+    return harms.filter { $0.runs > 0 && $0.measure != measure.name }.map {
+      "\($0.words)\(all == 1 ? "" : " in \(Wording.digits($0.runs)) of \(Wording.digits(all)) runs"). "
+    }.joined()
   }
 
   private var runsPerRow: Int { seeds.reduce(0) { $0 + $1.count } }
