@@ -66,11 +66,9 @@ enum Yardstick: String {
       let isTime = lack != nil
       let length =
         Wording.roughLength(inAll: [stretch]) ?? "\(stretch.isOpen ? "≥ " : "")\(stretch.length)"
-      let wordings =
-        lack.map { ["\($0) for \(length)", length] }
-        ?? (index == 0 ? [self == .ballots ? "attempt 1" : "election 1"] : []) + [
-          "\(index + 1)"
-        ]
+      // Ballots have numbers of their own, which these are not.
+      let first = index == 0 ? [self == .ballots ? "attempt 1" : "election 1"] : []
+      let wordings = lack.map { ["\($0) for \(length)", length] } ?? first + ["\(index + 1)"]
       mark(along, lanes, on: &canvas)
       for words in wordings.suffix(isNamed ? 1 : 2) {
         let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)

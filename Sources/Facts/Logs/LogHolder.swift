@@ -4,7 +4,7 @@ package import Timelines
 package enum LogHolder: Hashable, Sendable {
   case role(Role)
   case down
-  /// It is no voter, by the last configuration in its own log.
+  /// It is no voter, by the last configuration in its own log; of real logs, by that of the leader.
   case learner, outsider
   case unknown
 }

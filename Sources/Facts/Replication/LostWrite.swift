@@ -56,7 +56,7 @@ extension LostWrite: Fact {
 }
 
 /// Follows writes from replica to replica, by what the timeline says of a run of the store: which write
-/// each replica has heard of, and which of them it still holds. Sets and counters lose nothing by any policy, only with its last copy.
+/// each replica has heard of, and which of them it still holds. Sets and counters lose a write by no policy, only with its last copy.
 private struct WriteReplay {
   private struct Write {
     var text: String

@@ -130,6 +130,7 @@ extension RunFacts {
       ($0.succeeded || $0.isRefused) && $0.answered?.at ?? .never < begin
         && $0.wait.map { $0.until ?? $0.givenUp ?? .never < begin } ?? true
     }
+    unheardRequests.removeAll { $0.wait?.givenUp ?? .never < begin }
     overwritings.removeAll { $0.at < begin }
     uncommitted.removeAll { $0.at < begin }
     detections.removeAll { $0.at < begin }

@@ -23,9 +23,10 @@ package struct LogGridTelling {
     roles = facts.holders(of: logs)
     paused = Set(facts.outages.filter { $0.kind == .pause && $0.stretch.holds(at: logs.at) }.map(\.node))
     lesson = Self.lesson(logs, nodes, countsHolders: !facts.dialect.capabilities.settlesSingly && facts.hasFixedVoters)
+    // Where the node that has committed most has lost its log, nothing is known of who holds that.
     committed = CommittedOn(
       part: logs.committedPart(among: nodes), nodes: Count("logs", nodes.count),
-      isOfSome: nodes.count < facts.nodes.count)
+      isOfSome: nodes.count < facts.nodes.count && facts.nodeIDs.contains(where: logs.holdsCommitted))
   }
 
   private static func lesson(_ logs: ReplicatedLogs, _ nodes: [NodeID], countsHolders: Bool) -> any Headline {

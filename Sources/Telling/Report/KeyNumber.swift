@@ -106,6 +106,7 @@ extension RunFacts {
   /// One that is younger at the end than most answers took, and than a twentieth of the run, is not late yet.
   private var failedRequests: KeyNumber {
     let due = min(end - usualWait, lastDue)
+    let requests = requests + unheardRequests
     let open = requests.filter { $0.confirmed == nil }
     let young = open.count { !$0.isRefused && $0.wait?.givenUp == nil && $0.at > due }
     // Beyond a window they may yet be answered in good time.

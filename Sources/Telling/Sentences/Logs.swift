@@ -167,7 +167,7 @@ struct CommittedOn: Sentence {
   func told(in words: Wording) -> String {
     let (count, holders) = (part.holders.count, part.holders)
     let plain = "\(words.commit.done): \(words.entryFigures(part.length))"
-    if part.length == 0 && count == 0 { return plain }
+    if count == 0, !isOfSome { return plain }
     let who = count == 0 ? "none" : count == nodes.number ? "all" : words.names(holders)
     return "\(plain), held by \(who)\(isOfSome ? " of those shown" : "")"
   }

@@ -51,7 +51,7 @@ struct ReadsMeetWrites: Headline, Remark {
   }
 }
 
-/// "A read meets the last write only in C, whose disk has lost it".
+/// "A read meets the last write only in C, whose disk has lost writes".
 struct MeetInForgetful: Headline, Remark {
   let write: Quorum
   let read: Quorum

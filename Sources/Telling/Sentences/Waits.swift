@@ -1,7 +1,7 @@
 import Facts
 import Timelines
 
-/// "D crashes; the request for x=2 waits 200 ms, to the end", "Two faults; three requests are not answered by the end."
+/// "D crashes; the request for x=2 waits 200 ms, to the end", "Several faults; three requests are not answered by the end."
 struct LeftWaiting: Headline {
   let request: ClientRequest
   /// With it, all that have no answer.
@@ -12,10 +12,9 @@ struct LeftWaiting: Headline {
   let run: Span
 
   func wordings(in words: Wording) -> [String] {
-    let count = outages.count + cuts.count
     let fault =
-      count > 1
-      ? Wording.capitalised(Wording.count(count, "fault"))
+      outages.count + cuts.count > 1
+      ? "Several faults"
       : outages.first.map { "\(words.name($0.node)) \(words.falls($0))" } ?? "The network is cut"
     let wait = "waits \(run.end - request.at), to the end"
     let waits =
