@@ -54,8 +54,8 @@ extension Story {
     let won = later.first(where: \.isWon)
     // Somebody leads whose election is not seen.
     if won == nil, !facts.leaderships.isEmpty { return nil }
-    // Without any winner, a count of some would be read as one of all.
-    if won == nil,
+    // Of a whole run without any winner, a count of some would be read as one of all.
+    if won == nil, run.isWhole,
       facts.elections.contains(where: { $0.outcome != .open && (!episodes.isSplit($0) || hung.contains($0.term)) })
     {
       return nil
