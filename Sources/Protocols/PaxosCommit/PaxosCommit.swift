@@ -60,6 +60,8 @@ struct PaxosCommit: Deciding {
 
   private(set) var persistent: Persistent
   private var attempt: Attempt?
+  /// Who has asked how it ended since this node began its last ballot.
+  private var inquirers: Set<NodeID> = []
   private var hasAskedAll = false
   private var inquiries = 0
   private var clients: [Int] = []
@@ -178,6 +180,9 @@ struct PaxosCommit: Deciding {
 
   private mutating func takeOver(for manager: NodeID, _ turn: inout Turn<Message, Timer>) {
     if let commits = persistent.hasCommitted { return send(.outcome(commits: commits), to: [manager], &turn) }
+    // One ballot answers all who ask. Only one who asks again shows that it has had its time.
+    if attempt != nil, !inquirers.isEmpty, inquirers.insert(manager).inserted { return }
+    inquirers = [manager]
     let ballot = Ballot.next(
       after: persistent.promised, for: NodeID(acceptors.firstIndex(of: me) ?? 0), of: acceptors.count)
     attempt = Attempt(ballot: ballot, heard: managers.map { _ in nil })

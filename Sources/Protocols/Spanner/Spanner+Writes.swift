@@ -34,6 +34,7 @@ extension Spanner {
     add(.conclude(number, for: nil))
     guard outlook.transactions[number] == nil, collections[number] == nil else { return }
     guard !isLocked(writes, turn) else {
+      turn.recordMilestone("aborts", "aborts a write: another one has locked a key")
       return write(.change(number, to: Transaction(phase: .aborted, coordinator: own)), &turn)
     }
     collections[number] = Collection(writes: writes, awaited: participants(in: writes))
@@ -71,6 +72,8 @@ extension Spanner {
       turn.recordMilestone(
         "stamps", "chooses the stamp \(text(latest)): the true time cannot be later", time: trueTime(turn))
       turn.recordTimerSet(Self.wait(of: number))
+    } else {
+      turn.recordMilestone("aborts", "aborts a write: another group has found a key locked")
     }
     collections[number] = nil
     write(.change(number, to: end), &turn)
@@ -84,6 +87,7 @@ extension Spanner {
   /// nobody here knows of was begun by a predecessor, and is aborted.
   mutating func conclude(_ number: Int, for asker: NodeID?, _ turn: inout Turn<Message, Timer>) -> Bool {
     if outlook.transactions[number] == nil, collections[number] == nil {
+      turn.recordMilestone("aborts", "aborts a write that was begun and not decided")
       write(.change(number, to: Transaction(phase: .aborted, coordinator: own)), &turn)
     }
     guard let ended = ledger.transactions[number], hasWaited(for: ended, &turn) else { return false }

@@ -16,6 +16,7 @@ messages:
 milestones:
   hurried: {word: commits, tells: headline}
   finishes: {word: finishes, tells: headline}
+  aborts: {word: aborts, tells: headline}
   waited: {word: commits, tells: headline}
   reads: {word: reads, tells: headline}
   stamps: stamps
