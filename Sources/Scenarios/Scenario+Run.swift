@@ -1,3 +1,4 @@
+import Dialects
 import Protocols
 import Simulator
 public import Timelines
@@ -52,7 +53,8 @@ extension Scenario {
     var plan = RunPlan(
       nodes: nodes, seed: seed, duration: duration, network: network, settings: settings, directives: events)
     if let faults {
-      plan.directives += RandomFaults.directives(within: faults, nodes: nodes, seed: seed)
+      let hasLeader = [.leader, .writer].contains(try? entry().dialect.strip?.asks)
+      plan.directives += RandomFaults.directives(within: faults, nodes: nodes, seed: seed, hasLeader: hasLeader)
       plan.network.rules += faults.rule.map { [$0] } ?? []
     }
     return plan

@@ -35,10 +35,12 @@ extension RandomFaults {
     }
   }
 
-  /// Faults within `budget`. Crashes and pauses hit the leader every other time, a random node otherwise.
+  /// Faults within `budget`. Crashes and pauses hit the leader every other time, if the protocol `hasLeader`, and a random node otherwise.
   ///
   /// The draws come from the faults' own stream, so a run with them has the same delays and timeouts as one without.
-  public static func directives(within budget: Budget, nodes: [String], seed: UInt64) -> [Directive] {
+  public static func directives(within budget: Budget, nodes: [String], seed: UInt64, hasLeader: Bool = true)
+    -> [Directive]
+  {
     var stream = Prng(seed: seed, component: .faults)
     var directives: [Directive] = []
     func span() -> (start: Moment, end: Moment) {
@@ -49,7 +51,7 @@ extension RandomFaults {
     func count(_ range: ClosedRange<Int>) -> Int { range.lowerBound + stream.draw(below: range.count) }
     func victim() -> (node: NodeReference, mended: NodeReference) {
       let node = NodeReference.named(nodes[stream.draw(below: nodes.count)])
-      return stream.happens(Chance(1, outOf: 2)) ? (.leader, .stopped) : (node, node)
+      return stream.happens(Chance(1, outOf: 2)) && hasLeader ? (.leader, .stopped) : (node, node)
     }
     for _ in 0..<count(budget.crashes) {
       let (node, mended) = victim()

@@ -94,6 +94,8 @@ struct StageTruthTests {
     var inquiries = 0
     for one in try cases("paxos-commit", [("A", "transfer")]) {
       for (event, _) in one.sends("inquiry") {
+        // One that wakes may find the outcome waiting behind its timer.
+        if one.facts.decided.contains(where: { $0.node == event.node && $0.at == event.time }) { continue }
         #expect(one.stage(at: event)?.words == ["prepared"], "\(one.call)")
         inquiries += 1
       }
