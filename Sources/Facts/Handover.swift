@@ -31,7 +31,7 @@ package struct Succession: Hashable, Claimable {
 extension RunFacts {
   /// All but those that are given up, of which a ``LeaderStall`` tells.
   package var handoversWithoutStalls: [Handover] {
-    let abandoned = leaderStalls.filter { $0.cause != .disk }.compactMap { stall in
+    let abandoned = leaderStalls.filter { $0.cause != .disk && $0.cause != .losses }.compactMap { stall in
       handovers[..<handovers.partitioningIndex { $0.at > stall.stretch.from }].last { $0.node == stall.node }
     }
     return handovers.filter { [abandoned = Set(abandoned)] in !abandoned.contains($0) }

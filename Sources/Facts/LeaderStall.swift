@@ -8,19 +8,22 @@ package struct LeaderStall: Hashable, Fact {
     case disk
     /// It takes no writes while it hands over to this node, and gives that up or goes down.
     case handover(NodeID)
+    /// It exchanges messages with too few, because all are lost on some links: see ``DeadLinks``.
+    case losses
   }
 
   package let node: NodeID
   package let cause: Cause
   /// Until the write is done, with those that follow at once before any commit; the handover given up, or the node falls or pauses.
   package var stretch: Stretch
-  /// The places of the events with which it begins and ends.
+  /// The places of the events with which it begins and ends; empty for losses, which are found in the pass.
   let events: Range<Int>
 
   package var claim: Claim {
     let arguments: [Claim.Argument] = [.init("node", .node(node)), .init("at", .time(stretch.from))]
     return switch cause {
     case .disk: Claim("stalls on its disk", arguments)
+    case .losses: Claim("is cut off by losses", arguments)
     case .handover(let successor): Claim("hands over in vain", arguments + [.init("successor", .node(successor))])
     }
   }
@@ -32,6 +35,11 @@ package struct LeaderStall: Hashable, Fact {
   static func all(in timeline: Timeline, _ dialect: Dialect) -> [LeaderStall] {
     guard case .simulated = timeline.header.source, !dialect.capabilities.has(.decree) else { return [] }
     return (waits(in: timeline) + handovers(in: timeline)).sorted { $0.events.lowerBound < $1.events.lowerBound }
+  }
+
+  /// One that has not ended yet.
+  init(ofLossesAt node: NodeID, from time: Instant) {
+    (self.node, cause, stretch, events) = (node, .losses, Stretch(from: time, to: time, isOpen: true), 0..<0)
   }
 
   private init(_ cause: Cause, over events: Range<Int>, in timeline: Timeline) {

@@ -14,6 +14,9 @@ struct LeadershipTracker {
   private var recoveries: [Int: (at: Instant, staleFrom: Instant)] = [:]
   private var paused: [Bool]
   private var cuts = ActiveCuts()
+  private var links: DeadLinks
+  /// When a leader could have committed but for dead links, in order.
+  private var losses: [LeaderStall] = []
   /// What each node received last, and when: the reason for a step-down at that very instant.
   private var lastReceive: [(at: Instant, message: MessageID, term: Term)?]
   private(set) var hasRoles = false
@@ -47,8 +50,9 @@ struct LeadershipTracker {
   /// Of all leaders so far, those that have fallen since included: they were elected all the same.
   private var newestTerm = Term.unknown
 
-  init(quorums: [Int], needsMajority: Bool, needsEstablishing: Bool, tolerance: Elapsed) {
+  init(quorums: [Int], needsMajority: Bool, needsEstablishing: Bool, links: DeadLinks, tolerance: Elapsed) {
     let nodes = quorums.count - 1
+    self.links = links
     self.needsMajority = needsMajority
     self.needsEstablishing = needsEstablishing
     self.tolerance = tolerance
@@ -77,6 +81,11 @@ struct LeadershipTracker {
   mutating func setStalled(_ nodes: Set<NodeID>, at time: Instant) {
     isStalled = nodes
     refreshWriter(at: time)
+  }
+
+  /// For every message that arrives or is lost, by the place of that event.
+  mutating func followLinks(to index: Int, at time: Instant) {
+    if links.advance(to: index) { refreshWriter(at: time) }
   }
 
   /// From `time` on a new leader takes writes.
@@ -188,6 +197,13 @@ struct LeadershipTracker {
     untold.map { $0.isOpen ? Stretch(from: $0.from, to: end, isOpen: true) : $0 }.filter { $0.from < $0.to }
   }
 
+  /// Those for which dead links are why, in order.
+  func finishStalls(at end: Instant) -> [LeaderStall] {
+    var stalls = losses
+    if stalls.last?.stretch.isOpen == true { stalls[stalls.count - 1].stretch.to = end }
+    return stalls.filter { $0.stretch.from < $0.stretch.to }
+  }
+
   mutating func finish(at end: Instant) -> (leaderships: [Leadership], writable: [Writable]) {
     if let last = writable.indices.last, writable[last].stretch.isOpen { writable[last].stretch.to = end }
     for index in running {
@@ -213,8 +229,9 @@ struct LeadershipTracker {
     if cuts.isEmpty, isOfAll, let newest = awake.map(\.term).max() { awake.removeAll { $0.term < newest } }
     var writer: Leadership?
     for leader in awake.reversed() where writer.map({ $0.term <= leader.term }) ?? true {
-      if canCommit(leader, without: forgetful[leader.node] ?? []) { writer = leader }
+      if canCommit(leader, without: (forgetful[leader.node] ?? []) + unlinked(from: leader)) { writer = leader }
     }
+    if !links.isEmpty || losses.last?.stretch.isOpen == true { noteLosses(of: writer == nil ? awake : [], at: time) }
     if !forgetful.isEmpty { noteLostFollower(of: writer == nil ? awake : [], at: time) }
     if let last = writable.indices.last, writable[last].stretch.isOpen {
       if let writer, writable[last].node == writer.node, writable[last].term == writer.term { return }
@@ -226,11 +243,25 @@ struct LeadershipTracker {
       Writable(node: writer.node, term: writer.term, stretch: Stretch(from: time, to: time, isOpen: true)))
   }
 
+  private func unlinked(from leader: Leadership) -> [NodeID] {
+    links.isEmpty ? [] : terms.indices.map { NodeID($0) }.filter { !links.connects(leader.node, $0) }
+  }
+
+  /// That one of the `stalled` could commit but for dead links, or that this is over.
+  private mutating func noteLosses(of stalled: [Leadership], at time: Instant) {
+    let node = stalled.last { canCommit($0, without: forgetful[$0.node] ?? []) }?.node
+    if let last = losses.last, last.stretch.isOpen {
+      if last.node == node { return }
+      losses[losses.count - 1].stretch = Stretch(from: last.stretch.from, to: time)
+    }
+    if let node { losses.append(LeaderStall(ofLossesAt: node, from: time)) }
+  }
+
   /// Once for each node and leader: that one of the `stalled` could commit but for what that node has lost.
   private mutating func noteLostFollower(of stalled: [Leadership], at time: Instant) {
     // Of several changes in one instant the last counts.
     if lostFollowers.last?.at == time { lostFollowers.removeLast() }
-    guard let leader = stalled.last(where: { canCommit($0, without: []) }),
+    guard let leader = stalled.last(where: { canCommit($0, without: unlinked(from: $0)) }),
       let node = forgetful[leader.node]?.first(where: { reach(of: leader, among: [$0]) == 1 }),
       !lostFollowers.contains(where: { $0.node == node && $0.leader == leader.node })
     else { return }

@@ -48,6 +48,10 @@ extension RunFacts {
   /// other. They lie over parts of ``writable`` and ``unwritable``, in order and apart from each other.
   public var writesUnproven: [Stretch] {
     var unproven: [Stretch] = []
+    // The leader whose fall is in doubt when a window begins is not seen in it.
+    if begin > .zero, let first = unwritable.first, first.isEarlier, let latest = first.begins?.upperBound {
+      unproven.append(Stretch(from: begin, to: min(latest, first.to)))
+    }
     for index in writable.indices {
       let stretch = writable[index].stretch
       let before = index == 0 ? begin : writable[index - 1].stretch.to
@@ -128,7 +132,7 @@ public struct Standstill: Hashable, Fact {
   public var stretch: Stretch
   /// Whether no quorum was in reach, or the leader alone was lost.
   public var cause: Cause
-  /// What was down or paused when it began.
+  /// What was down or paused when it began; where no quorum was in reach, of those that vote.
   public var outages: [Outage]
   /// The cuts that were in force when it began.
   public var cuts: [Cut]
@@ -177,8 +181,11 @@ extension RunFacts {
   private func standstill(_ gap: Stretch, _ cause: Standstill.Cause) -> Standstill {
     var gap = gap
     gap.isLater = gap.isOpen && end < header.end
+    // Who has no vote is not missed in a majority.
+    let missed = cause == .noMajority ? voters(at: gap.from) : nil
     return Standstill(
-      stretch: gap, cause: cause, outages: outages.filter { $0.stretch.holds(at: gap.from) },
+      stretch: gap, cause: cause,
+      outages: outages.filter { $0.stretch.holds(at: gap.from) && missed?.contains($0.node) ?? true },
       cuts: cuts.filter { $0.stretch.holds(at: gap.from) })
   }
 }

@@ -104,6 +104,8 @@ public struct RunFacts: Hashable, Sendable {
   public var uncommitted: [UncommittedEntry] = []
   /// Who falsified messages, by first lie; only a simulated run knows.
   public var liars: [LiarCount] = []
+  /// Who has done so before a window: it is no honest node for that.
+  package var untoldLiars: Set<NodeID> = []
   /// Where a liar told different nodes different things, in order of time; only a simulated run knows.
   public var equivocations: [Equivocation] = []
   /// Every accusation, true or not, in order of time.

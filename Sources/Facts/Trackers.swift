@@ -37,10 +37,12 @@ struct Trackers {
     let types = MessageTypes(timeline, dialect.capabilities)
     members = MembershipTracker(nodes: timeline.nodes.count)
     hindrances = HindranceTracker(from: begin)
+    let keepsLog = dialect.capabilities.hasVotes && !dialect.capabilities.has(.decree)
     leaders = LeadershipTracker(
       quorums: dialect.quorums(.commit, of: timeline),
       needsMajority: dialect.capabilities.hasVotes,
-      needsEstablishing: dialect.milestones.contains(where: \.establishes), tolerance: timeline.tolerance)
+      needsEstablishing: dialect.milestones.contains(where: \.establishes),
+      links: keepsLog && has(.drop) ? DeadLinks(in: timeline) : DeadLinks(), tolerance: timeline.tolerance)
     elections = ElectionTracker(timeline, dialect, types)
     faults = FaultTracker(nodes: timeline.nodes.count)
     silences = SilenceTracker(nodes: timeline.nodes.count)
@@ -157,13 +159,15 @@ struct Trackers {
     let isDuplicate = tally.absorb(event, isSeen: isSeen)
     learned?.absorbMessage(event, index: index, isDuplicate: isDuplicate, in: timeline)
     leaders.absorbMessage(event, in: timeline)
+    leaders.followLinks(to: index, at: event.time)
     elections.absorbMessage(event, in: timeline)
     if transactions.isOn { transactions.absorbMessage(event, in: timeline) }
     switch event.kind {
     case .receive:
       silences.absorbReceive(event)
       if hasLies { lies?.absorb(event, index: index) }
-    case .send: if hasLies, isSeen { lies?.absorb(event, index: index) }
+    case .send where hasLies && isSeen: lies?.absorb(event, index: index)
+    case .send where hasLies: if timeline.message(event.message).lie != nil { facts.untoldLiars.insert(event.node) }
     case .drop:
       guard isSeen else { return }
       if event.cause == .partition { faults.countLoss(event, in: timeline) }
@@ -180,7 +184,9 @@ struct Trackers {
     facts.hasRoles = leaders.hasRoles
     facts.lostFollowers = leaders.lostFollowers.filter { $0.at >= begin }
     (facts.memberships, facts.ownMemberships) = (members.changes, members.own)
-    facts.leaderStalls = stalls.finish(at: end)
+    facts.leaderStalls = (stalls.finish(at: end) + leaders.finishStalls(at: end)).sorted {
+      $0.stretch.from < $1.stretch.from
+    }
     facts.hindrances = hindrances.finish(at: end)
     (facts.outages, facts.cuts, facts.clocks) = faults.finish(at: end)
     // Who has won once and for all does not lose that by pausing.

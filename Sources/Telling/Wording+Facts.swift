@@ -22,7 +22,11 @@ extension Wording {
     return tamed.isEmpty ? "a value" : Prose.quotedIfWord(tamed)
   }
 
-  func request(_ write: Replication.ClientWrite) -> String { Prose.quotedIfWord(text(write.text, limit: 26)) }
+  /// "x=1", "“delete k017”".
+  func request(_ write: Replication.ClientWrite) -> String {
+    let tamed = text(write.text, limit: 26)
+    return tamed.prefix { $0 != "=" }.contains(" ") ? "“\(tamed)”" : Prose.quotedIfWord(tamed)
+  }
 
   /// "Names begin with etcd-prod-eu-west- and end in -0."
   package func told(_ shared: SharedName) -> String {
@@ -280,9 +284,14 @@ extension Wording {
     return place.map { $0.number <= ordinals.count ? ordinals[$0.number - 1] : "next " } ?? ""
   }
 
-  /// "asked twice"; "arrived twice" of what the network may have lost or doubled on its way.
-  static func repeats(of request: ClientRequest) -> String {
-    "\(request.hasCrossedNetwork ? "arrived" : "asked") \(times(request.attempts.count))"
+  /// "asked twice"; "arrived twice" of what the network may have lost or doubled on its way; "tried twice" where it has found
+  /// a node down.
+  func repeats(of request: ClientRequest) -> String {
+    let hasMissed = request.attempts.contains { attempt in
+      outages.contains { $0.isDown && $0.node == attempt.node && $0.stretch.holds(at: attempt.at) }
+    }
+    return
+      "\(request.hasCrossedNetwork ? hasMissed ? "tried" : "arrived" : "asked") \(Self.times(request.attempts.count))"
   }
 
   /// "at 155 %", "30 ms behind".

@@ -119,7 +119,7 @@ struct ComparisonInput {
       }
     }
     let labels = names.enumerated().map { index, name in
-      command.label.indices.contains(index) ? command.label[index] : name.label
+      command.label.indices.contains(index) ? command.label[index] : name.label(among: names)
     }
     return try compared(runs, labels, parameter: "")
   }
@@ -246,6 +246,17 @@ struct RunName {
 
   var label: String {
     if let scenario { return scenario.name }
-    return text.split(separator: "/").last.map(String.init) ?? text
+    return parts.first ?? text
   }
+
+  /// Of files that have one name: the innermost folder that tells them apart, or else the whole path.
+  func label(among all: [RunName]) -> String {
+    let twins = all.filter { $0.scenario == nil && $0.text != text && $0.label == label }
+    guard scenario == nil, !twins.isEmpty else { return label }
+    let depth = parts.indices.first { depth in twins.allSatisfy { $0.parts.dropFirst(depth).first != parts[depth] } }
+    return depth.map { parts[$0] } ?? text
+  }
+
+  /// Of its path, from the last to the first.
+  private var parts: [String] { text.split(separator: "/").reversed().map(String.init) }
 }

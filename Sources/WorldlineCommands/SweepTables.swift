@@ -49,7 +49,9 @@ struct SweepTables {
       stable.median.flatMap { since in vacant.median.map { (since: since, vacant: $0) } }
     }
     guard let soonest = medians.min(by: { $0.since < $1.since }) else { return stable }
-    return medians.contains { 3 * $0.vacant < 2 * soonest.vacant } ? measure : stable
+    // Where most of that time has a leader, it mainly says when the scenario strikes.
+    let isOfScript = medians.allSatisfy { $0.since > 2 * $0.vacant }
+    return isOfScript || medians.contains { 3 * $0.vacant < 2 * soonest.vacant } ? measure : stable
   }
 }
 

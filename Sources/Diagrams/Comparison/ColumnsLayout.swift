@@ -42,7 +42,7 @@ struct ColumnsLayout {
           .line(Point(start, y - 24), Point(start, axis.end)), canvas.theme.hair, width: 1, Tag(.grid), in: .ground)
       }
     }
-    y = drawRemarks(axis, runs, from: axis.end + 14)
+    y = drawRemarks(axis, runs, names, from: axis.end + 14)
     y = NumbersTable(sheet).draw(from: y + 22, on: &canvas)
     y = page.drawLegend(ComparisonLegend.entries(runs, canvas.theme), from: y, on: &canvas)
     y = page.drawSmallPrint(
@@ -110,11 +110,13 @@ struct ColumnsLayout {
     return run
   }
 
-  private mutating func drawRemarks(_ axis: SharedAxis, _ runs: [CompactRun], from top: Double) -> Double {
+  private mutating func drawRemarks(_ axis: SharedAxis, _ runs: [CompactRun], _ names: KeyedNames, from top: Double)
+    -> Double
+  {
     let page = sheet.page
     var y = top
     for (row, run) in zip(sheet.data.rows, runs) {
-      var words = row.remark.isEmpty ? "" : "\(row.label): \(row.remark)."
+      var words = row.remark.isEmpty ? "" : "\(row.label): \(names.adopted(in: row.remark, about: row.facts))."
       if axis.cuts(row) { words += " \(row.label) goes on to \(row.run.end), off this axis." }
       if case let cut = run.wordsOnCut(below: sheet.data.subtitle), !cut.isEmpty { words += " " + cut }
       if run.story == nil { words += " Nothing of \(row.label) lies on the axis." }

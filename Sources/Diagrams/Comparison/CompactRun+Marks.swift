@@ -246,7 +246,7 @@ extension CompactRun {
     let theme = canvas.theme
     var longest: [Role: (from: Double, to: Double)] = [:]
     for stretch in lane.stretches {
-      guard case .up(let role) = stretch.condition, stretch.condition.isRibbon else { continue }
+      guard case .up(let role) = stretch.condition, stretch.condition.isRibbon, !stretch.isPowerless else { continue }
       let part = (axes.time.position(stretch.from), axes.time.position(stretch.to))
       if let known = longest[role], known.to - known.from >= part.1 - part.0 { continue }
       longest[role] = part

@@ -70,7 +70,9 @@ struct CompactRun {
     } catch {
       story = nil
     }
-    if let story { lanes = Dictionary(uniqueKeysWithValues: nodes.map { ($0, Lane($0, in: story, on: window.time)) }) }
+    if let story {
+      for node in nodes { lanes[node] = Lane(node, in: story, on: window.time, tellsPower: true) }
+    }
     chooseArrows()
   }
 
@@ -216,6 +218,8 @@ struct CompactRun {
         let tag = Tag(.ribbon, node: name, style: "leader")
         if stretch.isConcluded {
           canvas.fillConcluded(area, tag)
+        } else if stretch.isPowerless {
+          canvas.fillPowerless(area, tag)
         } else {
           canvas.fill(.rect(area), theme.append, tag, in: .lane)
         }

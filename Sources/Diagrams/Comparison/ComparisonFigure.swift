@@ -76,7 +76,8 @@ public enum ComparisonFigure {
     data.title = options.headline ?? data.title
     let hasBars = form == .rows && [.spaceTime, .coverage, .convergence].contains(subject)
     let subtitle = hasBars ? data.subtitle : data.subtitleWithoutBars ?? data.subtitle
-    data.subtitle = options.subtitle ?? subtitle + (isPart ? " Numbers are of the whole runs." : "")
+    let extent = data.rows.contains { $0.run.zero > .zero } ? "from zero to the ends of the runs" : "of the whole runs"
+    data.subtitle = options.subtitle ?? subtitle + (isPart ? " Numbers are \(extent)." : "")
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: data.rows.map(\.facts.dialect))
     switch (subject, form) {
     case (.spread, .sideBySide), (.spread, .mirror):

@@ -6,7 +6,7 @@ import Timelines
 /// The words for what small runs draw without words; only what is on the page.
 enum ComparisonLegend {
   static func entries(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
-    roles(runs, theme) + waits(runs) + messages(runs, theme) + marks(runs, theme) + flags(runs, theme)
+    roles(runs, theme) + powerless(runs) + waits(runs) + messages(runs, theme) + marks(runs, theme) + flags(runs, theme)
   }
 
   private static func flags(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
@@ -42,6 +42,16 @@ enum ComparisonLegend {
         }
       }
     }
+  }
+
+  private static func powerless(_ runs: [CompactRun]) -> [Page.LegendEntry] {
+    let weak = runs.first { $0.lanes.values.contains { $0.stretches.contains(where: \.isPowerless) } }
+    guard let story = weak?.story else { return [] }
+    let words = "\(story.dialect.ribbon(.leader)): \(story.wordsOfPowerless)"
+    let entry = Page.LegendEntry(words: words, swatchWidth: 16) { canvas, point in
+      canvas.fillPowerless(Rect(center: point + Point(8, 0), width: 16, height: 8), Tag(.legend))
+    }
+    return [entry]
   }
 
   private static func waits(_ runs: [CompactRun]) -> [Page.LegendEntry] {

@@ -211,13 +211,16 @@ struct LogsLayout {
         node.map { sheet.data.rows[row].run.timeline.name($0) }
       }.first
     }
-    if names.isEmpty { return "\(moment) all logs are the same" }
-    if names.count == sheet.shownLanes.count, names.count > 1 { return "\(moment) all \(names.count) logs differ" }
+    // Within one run the logs may differ all the same.
+    let (all, between) = (sheet.data.rows.count == 2 ? "both runs" : "all runs", "between the runs")
+    if names.isEmpty { return "\(moment) each node has the same log in \(all)" }
+    if names.count == sheet.shownLanes.count, names.count > 1 { return "\(moment) every log differs \(between)" }
     guard names.count <= 3, let last = names.last else {
-      return "\(moment) \(names.count) of \(sheet.shownLanes.count) logs differ"
+      return "\(moment) \(names.count) of \(sheet.shownLanes.count) logs differ \(between)"
     }
     let list = names.count == 1 ? last : names.dropLast().joined(separator: ", ") + " and " + last
-    return "\(moment) the \(names.count == 1 ? "log" : "logs") of \(list) \(names.count == 1 ? "differs" : "differ")"
+    return
+      "\(moment) the \(names.count == 1 ? "log" : "logs") of \(list) \(names.count == 1 ? "differs" : "differ") \(between)"
   }
 
   private var legend: [Page.LegendEntry] {

@@ -43,7 +43,8 @@ struct MirrorLayout {
         sheet.drawTriangle(at: Point(page.left + 4, y + 16), on: &canvas)
       }
       for words in sheet.wrapped(
-        row.remark, size: Own.remarkSize, width: Own.remarkWidth, color: canvas.theme.ink, on: canvas)
+        laneNames.adopted(in: row.remark, about: row.facts), size: Own.remarkSize, width: Own.remarkWidth,
+        color: canvas.theme.ink, on: canvas)
       {
         y += Own.remarkLeading
         canvas.add(

@@ -23,7 +23,8 @@ extension RowsLayout {
     }
     // Beside a curve, the first message that differs says nothing; what values leave out does.
     let isSilent = run == nil && plots.isEmpty || labels(sharing: row.remark).count > 1
-    return isSilent ? y : draw(row.remark, from: y, isTriangle: divergence(of: row) != nil)
+    return isSilent
+      ? y : draw(laneNames.adopted(in: row.remark, about: row.facts), from: y, isTriangle: divergence(of: row) != nil)
   }
 
   /// The labels of the rows whose values leave out the same, which the foot then says once.

@@ -31,7 +31,7 @@ enum Yardstick: String {
   func stretches(of row: ComparisonData.Row) -> [Stretch] {
     let facts = row.facts.since(row.run.zero)
     switch self {
-    case .withoutLeader: return facts.leaderless
+    case .withoutLeader: return facts.measuredVacancies
     case .withoutWrites: return facts.withoutWrites
     case .downtime: return facts.downtime ?? []
     case .withoutService: return ServiceRecord(of: facts).map { [$0.longestGap] } ?? []

@@ -86,7 +86,7 @@ struct ContentRows {
     rowHeight = rows.count * order.count <= 6 ? 28 : rows.count * order.count <= 24 ? 20 : 16
     nameSize = order.count <= 12 ? Metrics.laneNameSize : 12
     let width = page.right - page.left
-    let replicas = ShownNames(order.map(story.timeline.name), size: nameSize, width: width * 0.2, sign: "no. ", canvas)
+    let replicas = ShownNames(of: order, in: story.timeline, size: nameSize, width: width * 0.2, canvas)
     let keys = ShownNames(
       rows.map(\.title), size: Metrics.labelSize, weight: .regular, width: width * 0.15, sign: "key ",
       short: story.seen.longValues.evenlyAbridged, canvas)

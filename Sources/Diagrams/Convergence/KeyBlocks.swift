@@ -77,8 +77,7 @@ struct KeyBlocks {
     marked = hints.flatMap { [$0.stretch.from, $0.stretch.to] } + misses.joined().map(\.at)
     let width = (page.right - page.left) * 0.14
     names = (
-      ShownNames(
-        order.map(story.timeline.name), size: Metrics.smallSize, weight: .regular, width: width, sign: "no. ", canvas),
+      ShownNames(of: order, in: story.timeline, size: Metrics.smallSize, weight: .regular, width: width, canvas),
       ShownNames(
         rows.map(\.title), size: Self.keySize, width: width, sign: "no. ", short: story.seen.longValues.evenlyAbridged,
         canvas)

@@ -106,7 +106,8 @@ extension Scene {
     var labels: [NodeID: String] = [:]
     for item in items where item.tag.kind == .laneName {
       guard case .text(let text) = item.shape, let name = item.tag.node, let node = nodes[name] else { continue }
-      if labels[node] == nil, text.string.contains("…") || text.string.hasPrefix("#") { labels[node] = text.string }
+      let isNumber = text.string.hasPrefix("#") || text.string.hasPrefix(ShownNames.numberSign)
+      if labels[node] == nil, text.string.contains("…") || isNumber { labels[node] = text.string }
     }
     return Set(labels.values).count == labels.count ? labels : [:]
   }

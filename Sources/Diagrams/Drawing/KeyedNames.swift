@@ -1,5 +1,7 @@
 import Facts
 import Scenes
+import Telling
+import Timelines
 
 /// ``ShownNames`` by name, for several runs at once: what all names share is said once before any of them gets a number.
 struct KeyedNames {
@@ -35,6 +37,15 @@ struct KeyedNames {
   private static func byItsNumber(_ name: String) -> String {
     let digits = String(name.reversed().prefix(while: \.isNumber).reversed())
     return digits.isEmpty || digits == name ? name : "…" + digits
+  }
+
+  /// A sentence about a run in which the nodes whose names it has had to cut are called as they are here.
+  func adopted(in sentence: String, about facts: RunFacts) -> String {
+    let words = Wording(facts)
+    return facts.nodeIDs.filter { words.name($0).contains("…") }.sorted { words.name($0).count > words.name($1).count }
+      .reduce(sentence) { sentence, node in
+        shown[facts.name(node)].map { sentence.replacing(words.name(node), with: Wording.called($0)) } ?? sentence
+      }
   }
 
   subscript(name: String) -> String { shown[name] ?? name }

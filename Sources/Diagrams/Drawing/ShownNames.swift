@@ -1,5 +1,6 @@
 import Facts
 import Scenes
+import Timelines
 
 /// Names for places that cannot grow: each stands whole, or has a number there and stands whole in a key.
 struct ShownNames {
@@ -10,11 +11,23 @@ struct ShownNames {
   /// Of the widest label.
   let width: Double
 
-  /// `sign` stands before a number. Where the `short` forms of all names fit and differ, they stand in place of numbers.
+  /// What stands before the number of a replica.
+  static let numberSign = "no. "
+
+  /// Of `nodes`, numbered by their places in the run, whatever their order here.
+  init(
+    of nodes: [NodeID], in timeline: Timeline, size: Double, weight: TextRun.Weight = .semibold, width: Double,
+    _ canvas: Canvas
+  ) {
+    self.init(
+      nodes.map(timeline.name), size: size, weight: weight, width: width, sign: Self.numberSign,
+      numbers: nodes.map { Int($0.index) + 1 }, canvas)
+  }
+
+  /// `sign` stands before a number, which counts from 1 unless `numbers` are given. Where the `short` forms of all names fit and differ, they stand in place of numbers.
   init(
     _ names: [String], size: Double, weight: TextRun.Weight = .semibold, width: Double, sign: String = "#",
-    short: ((String) -> String)? = nil,
-    _ canvas: Canvas
+    numbers: [Int]? = nil, short: ((String) -> String)? = nil, _ canvas: Canvas
   ) {
     let tamed = names.map { $0.tamed(to: 120) }
     let twins = Dictionary(grouping: tamed) { $0 }
@@ -28,7 +41,8 @@ struct ShownNames {
     entries = tamed.enumerated().map { index, name in
       let isPlain = !name.isEmpty && twins[name]?.count == 1 && !name.hasPrefix(sign)
       let fits = isPlain && !tooWide.contains(family(name))
-      return fits ? nil : KeyEntry(label: areShort ? forms[index] : "\(sign)\(index + 1)", words: names[index])
+      return fits
+        ? nil : KeyEntry(label: areShort ? forms[index] : "\(sign)\(numbers?[index] ?? index + 1)", words: names[index])
     }
     labels = zip(entries, tamed).map { $0?.label ?? $1 }
     self.width = labels.map { canvas.width($0, size: size, weight: weight) }.max() ?? 0

@@ -71,7 +71,9 @@ enum MerkleFigure {
     }
     guard let at = options.at else {
       let most = all.map(\.keys.count).max() ?? 0
-      return all.first { $0.keys.count == most } ?? all[0]
+      // Two that keep no record in common have nothing to compare.
+      let shared = most > 0 ? nil : all.prefix(50).first { Bill($0, facts).everything?.count != 0 }
+      return shared ?? all.first { $0.keys.count == most } ?? all[0]
     }
     guard let exchange = all.last(where: { $0.stretch.from <= at }) else {
       throw .nothingToShow(

@@ -23,7 +23,7 @@ enum PostMortemFigure {
     let seen = options.seen(of: facts)
     let telling = PostMortemTelling(
       of: seen, maySurvey: options.enlargements && options.callouts && !hasWindow && !hasAdditions)
-    var run = try DrawnRun(facts.timeline, facts, seen: seen, caption: telling.caption, options: options)
+    var run = try DrawnRun(facts.timeline, facts, seen: seen, caption: telling.caption, options: options).withLearners
     run.showsDecisive = true
     // The row of the clients has what is done.
     if telling.subject != nil { run = run.withToldCommits }

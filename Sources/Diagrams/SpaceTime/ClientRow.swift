@@ -137,7 +137,10 @@ struct ClientRow {
 
   /// "Put minority: failed after 2 s", "12 requests unconfirmed".
   private func words(for failure: Failure) -> String {
-    guard failure.count == 1 else { return "\(failure.count.formattedWithSeparators) requests unconfirmed" }
+    guard failure.count == 1 else {
+      // Under the longest line the sum would be taken for that of this one.
+      return "\(failure.count.formattedWithSeparators) requests unconfirmed\(failure.isJoined ? " in all" : "")"
+    }
     let request = failure.first
     let text = run.text(request.text, limit: 28)
     let refused = Wording.refused(isImported: run.facts.isImported)

@@ -22,6 +22,13 @@ extension DrawnRun {
     return story
   }
 
+  /// The same with no other stages than those of learners, which would else be taken for followers.
+  var withLearners: DrawnRun {
+    var story = self
+    story.stages = learners
+    return story
+  }
+
   /// Whether two commands are on their way into a log at once, so that every node is in two stages.
   private var mixesCommands: Bool {
     (dialect.capabilities.has(.slots) || dialect.capabilities.has(.log))

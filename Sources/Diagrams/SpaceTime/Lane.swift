@@ -148,12 +148,20 @@ struct Lane {
     // A node that is down when the window begins has no term to show until it is back.
     let isDown = stretches.first?.condition.isDown ?? false
     // Who has no log may have left it long ago.
-    if let startTerm, stretches.first?.condition != .unknown,
+    if let startTerm, stretches.first?.condition != .unknown, !(isImported && hasLeft(startTerm, in: story)),
       let at = isDown ? restarts.first.map({ firstWord(of: startTerm, from: $0, in: story) }) : story.from
     {
       terms.insert(Change(at: at, term: startTerm, isBefore: true), at: 0)
     }
     if terms.isEmpty { terms = Self.states(story.states[node] ?? [], from: story.from, to: story.to) }
+  }
+
+  /// Whether, before the window, it has come to follow a leader of a higher term than the last that its log has named.
+  private func hasLeft(_ term: Term, in story: DrawnRun) -> Bool {
+    guard let last = story.nodeEvents[node]?.last(where: { $0.kind == .state && $0.time <= story.from }),
+      last.role == .follower, !story.facts.cuts.contains(where: { $0.stretch.holds(at: story.from) })
+    else { return false }
+    return story.facts.leaderships.contains { $0.term > term && $0.node != node && $0.stretch.holds(at: last.time) }
   }
 
   /// When a node that is back says that it is still in `term`: in a log that may be a little after its restart.

@@ -36,7 +36,10 @@ struct MemberRow {
     guard joint.isEmpty else { return ["joint: \(joint[0]) and \(joint[1])", "joint"] }
     let (voters, learners) = (change.voters.count, change.learners.count)
     let count = "\(voters)\(learners == 0 ? "" : " + \(learners)")"
-    let news = [("−", change.left), ("+", change.joined + change.joinedAsLearners)].flatMap { sign, nodes in
+    // Who comes by a joint configuration has joined in that, and who goes leaves only now.
+    let joints = run.facts.memberships[..<index].reversed().prefix { !$0.halves.isEmpty }
+    let come = (joints + [change]).flatMap { $0.joined + $0.joinedAsLearners }.filter { !change.left.contains($0) }
+    let news = [("−", change.left), ("+", come)].flatMap { sign, nodes in
       nodes.map { sign + run.timeline.name($0) }
     }
     let long =

@@ -149,7 +149,7 @@ extension DrawnRun {
     Set((facts.equivocations.flatMap(\.messages) + accounts.flatMap(\.evidence)).map { Int($0.index) })
   }
 
-  func isLiar(_ node: NodeID) -> Bool { facts.liars.contains { $0.node == node } }
+  func isLiar(_ node: NodeID) -> Bool { !facts.isHonest(node) }
 }
 
 extension Arrow {

@@ -103,7 +103,9 @@ struct DistancePlot {
   /// How far along the axis a link takes at best, with words for that, the longest first. Without rounds it is the fastest of the steps from
   /// one first hearing to the next.
   private var limit: (pace: Double, wordings: [String])? {
-    if ground.takesARoundALink { return (1, ["at best: a link a round", "a link a round", "at best"]) }
+    if ground.takesARoundALink, !data.hasMisled {
+      return (1, ["at best: a link a round", "a link a round", "at best"])
+    }
     guard !data.axis.isInRounds, !data.isOfSome, !data.hasMisled else { return nil }
     let steps = zip(data.told, data.tellers).compactMap { hearer, teller in
       teller.map { hearer.time - data.told[$0].time }

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Timelines
 
@@ -123,8 +124,11 @@ struct SpreadData {
     _ seen: RunFacts, _ facts: RunFacts, _ options: FigureOptions
   ) throws(DiagramError) -> Spread {
     guard !facts.spreads.isEmpty else {
-      throw .nothingToShow(
-        figure: "spread", reason: "no node learns anything in this run; it needs 'learn' events")
+      let reason =
+        facts.dialect.learnsNews
+        ? "no node learns anything in this run; it needs 'learn' events"
+        : "what nodes learn in this protocol is not meant to reach all of them; --figure convergence shows who holds what"
+      throw .nothingToShow(figure: "spread", reason: reason)
     }
     if let name = options.item, !facts.spreads.contains(where: { facts.text($0.what) == name }) {
       throw .unknownItem(name, known: facts.spreads.map { facts.text($0.what) })

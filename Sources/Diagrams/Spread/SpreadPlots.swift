@@ -116,6 +116,11 @@ struct SpreadPlots {
 }
 
 extension SpreadData {
-  /// Messages that asked and carried nothing.
-  var asks: Int { spread.traffic.asks }
+  /// Messages that asked and carried nothing, in the time that is drawn. O(events of a window).
+  var asks: Int {
+    guard seen.begin > .zero else { return seenSpread.traffic.asks }
+    return facts.events(from: seen.begin, to: seen.end).count {
+      $0.kind == .send && timeline.message($0.message).messageClass == .ask
+    }
+  }
 }

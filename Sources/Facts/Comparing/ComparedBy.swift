@@ -110,19 +110,25 @@ public struct RunSources: Sendable {
     return changed.isEmpty ? nil : changed
   }
 
-  /// The only setting in which runs of one scenario differ.
-  private var variedKey: String? {
+  /// The settings in which runs of one scenario differ, sorted.
+  private var variedKeys: [String] {
     let settings = all.map { $0?.parameters ?? [] }
     let shared = settings.dropFirst().reduce(Set(settings[0])) { $0.intersection($1) }
-    let keys = Set(settings.joined().filter { !shared.contains($0) }.map(\.key))
-    return keys.count == 1 ? keys.first : nil
+    return Set(settings.joined().filter { !shared.contains($0) }.map(\.key)).sorted()
+  }
+
+  /// Where runs of one scenario and seed differ in several settings: for each of these, what it is in every run.
+  package var factors: [[Header.Parameter]] {
+    guard scenario != nil, !seedsDiffer, variedKeys.count > 1 else { return [] }
+    let factors = variedKeys.map { key in all.compactMap { $0?.parameters.last { $0.key == key } } }
+    return factors.filter { $0.count == all.count }
   }
 
   /// The plainest difference that the headers show. `labels` are used for two runs between which they show none.
   public func difference(labels: [String]) -> ComparedBy {
     if all.count == 2, let changed = changedSettings { return .settings(changed) }
     if seedsDiffer, Set(all.map { $0?.parameters ?? [] }).count == 1 { return .seeds(all.compactMap { $0?.seed }) }
-    if scenario != nil, !seedsDiffer, let key = variedKey { return .values(of: key, count: all.count) }
+    if scenario != nil, !seedsDiffer, variedKeys.count == 1 { return .values(of: variedKeys[0], count: all.count) }
     guard all.count == 2 else { return .runs(all.count) }
     if (all[0] == nil) != (all[1] == nil) { return .origins(isRealFirst: all[0] == nil) }
     let isTold = scenario == nil && systems[0] != systems[1] && systems.allSatisfy { (1..<20).contains($0.count) }

@@ -9,7 +9,7 @@ package struct Accusations: Hashable, Sendable {
   private let liars: Set<NodeID>
 
   package init(of facts: RunFacts) {
-    liars = Set(facts.liars.map(\.node))
+    liars = facts.untoldLiars.union(facts.liars.map(\.node))
     var seen: Set<[NodeID]> = []
     for detection in facts.detections
     where isHonest(detection.node) && seen.insert([detection.node, detection.suspect]).inserted {
@@ -94,7 +94,7 @@ extension RunFacts {
   /// Those that a node makes which never lies: nothing is promised of what a liar decides.
   package var honestDecisions: [Spread] { decisions.filter { $0.nodes.contains(where: isHonest) } }
 
-  package func isHonest(_ node: NodeID) -> Bool { !liars.contains { $0.node == node } }
+  package func isHonest(_ node: NodeID) -> Bool { !untoldLiars.contains(node) && !liars.contains { $0.node == node } }
 
   /// The entry beside which nobody has committed any other. O(events).
   package var onlyCommitment: Commitment? {

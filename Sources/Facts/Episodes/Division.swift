@@ -108,9 +108,16 @@ extension Episodes {
     // A leader that the cut has left without a majority is the one that comes back.
     let lastOfCut = cut.stretch.to - .microseconds(1)
     if !facts.isImported, leader.stretch.holds(at: lastOfCut), isolates(cut, leader.node, at: lastOfCut) { return nil }
-    let stood = facts.elections.contains { election in
-      (term.isKnown ? election.term == term : election.term > leader.term)
-        && election.candidacies.contains { $0.node == culprit && cut.stretch.covers($0.start) }
+    // Until it hears of the leader after the heal, it may stand once more.
+    let hasHeard = facts.events(from: cut.stretch.to, to: deposedAt).contains {
+      $0.kind == .state && $0.node == culprit && $0.role == .follower
+    }
+    let own = facts.elections.filter { $0.term > leader.term }.flatMap { election in
+      election.candidacies.filter { $0.node == culprit }.map { (term: election.term, start: $0.start) }
+    }
+    let goesOn = !hasHeard && own.contains { $0.term == term && $0.start > cut.stretch.to }
+    let stood = own.contains {
+      cut.stretch.covers($0.start) && (!term.isKnown || $0.term == term || goesOn && $0.term < term)
     }
     return stood ? Return(node: culprit, deposed: leader, message: message, term: term, cut: cut) : nil
   }

@@ -101,6 +101,12 @@ extension Stall: Fact {
   }
 }
 
+extension GroupReign: Fact {
+  package var claim: Claim {
+    Claim("group can commit", [.init("group", .text(group)), .init("node", .node(node))] + stretch.arguments())
+  }
+}
+
 extension Blow: Claimable {
   package var claims: [Claim] {
     let arguments: [Claim.Argument] = [

@@ -3,6 +3,12 @@ package import Timelines
 
 /// How an ``Interruption`` is spent that ends with an election.
 package struct Failover: Hashable, Claimable {
+  package struct Attempt: Hashable, Sendable {
+    package let node: NodeID
+    package let term: Term
+    package let at: Instant
+  }
+
   package let interruption: Interruption
   /// Who first asks for votes or pre-votes in it, and when; of the members whom no cut keeps from the later leader.
   package let first: NodeID
@@ -11,6 +17,8 @@ package struct Failover: Hashable, Claimable {
   package let timedOut: Bool
   /// False where it only begins to look for a leader, or nobody votes.
   package let asksForVotes: Bool
+  /// Where it only looks for one: who is the first to stand then, in which term and when, if that comes to nothing.
+  package let inVain: Attempt?
   package let lead: Leadership
   /// When its leader has stood for that lead; nil where the first attempt is that one, or its pre-vote.
   package let lastAttempt: Instant?
@@ -43,6 +51,8 @@ extension RunFacts {
     let isAtOnce =
       first.node == lead.node && own.count { $0.role == .candidate } == 1
       && last.time - first.time <= max(lead.stretch.from - last.time, tolerance) * 4
+    let onlyLooks = dialect.capabilities.hasVotes && first.role != .candidate && !dialect.capabilities.hasPreVotes
+    let inVain = attempts.first { onlyLooks && $0.role == .candidate && $0.time > first.time && $0.term < lead.term }
     return Failover(
       interruption: interruption, first: first.node, firstAttempt: first.time,
       timedOut: events(from: first.time - tolerance, to: first.time).prefix {
@@ -50,7 +60,8 @@ extension RunFacts {
       }.contains {
         $0.node == first.node && $0.kind == .timer
       },
-      asksForVotes: dialect.capabilities.hasVotes && (first.role == .candidate || dialect.capabilities.hasPreVotes),
+      asksForVotes: dialect.capabilities.hasVotes && !onlyLooks,
+      inVain: inVain.flatMap { $0.term.isKnown ? Failover.Attempt(node: $0.node, term: $0.term, at: $0.time) : nil },
       lead: lead, lastAttempt: isAtOnce ? nil : last.time)
   }
 }

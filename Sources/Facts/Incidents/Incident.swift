@@ -51,7 +51,7 @@ extension RunFacts {
     // Who was removed is not missed.
     let leavers = Set(membershipChanges.flatMap(\.left))
     let outages = outages.filter { !($0.kind == .stop && $0.stretch.isOpen && leavers.contains($0.node)) }
-    let standstills = vacancies + leaderStalls.map(\.stretch) + (timesOfWeakLeaders ?? [])
+    let standstills = vacancies + unseenFalls + leaderStalls.map(\.stretch) + (timesOfWeakLeaders ?? [])
     let troubles = (outages.map(\.stretch) + cuts.map(\.stretch) + standstills).sorted { $0.from < $1.from }
     var spans: [Stretch] = []
     for trouble in troubles {
@@ -78,6 +78,16 @@ extension RunFacts {
       incident.requests = asked.count
       incident.failed = asked.filter { $0.confirmed == nil }
       return incident
+    }
+  }
+
+  /// Where a leader without a log is replaced, and has not handed over: something has happened to it, though no line says what.
+  private var unseenFalls: [Stretch] {
+    zip(leaderships, leaderships.dropFirst()).compactMap { old, new in
+      guard old.ending == .unseen, old.node != new.node, !new.stretch.isEarlier,
+        !handovers.contains(where: { $0.successor == new.node && old.stretch.covers($0.at) })
+      else { return nil }
+      return Stretch(from: min(old.stretch.to, new.stretch.from), to: new.stretch.from)
     }
   }
 

@@ -46,11 +46,12 @@ extension MeasureCatalog {
     .counting("detections", "nodes that hold another to be faulty, each counted once for each suspect") {
       Set($0.detections.map { [$0.node, $0.suspect] }).count
     }.about(.accusations),
-    .timing("time-to-suspect", "from the first crash until a node suspects the one that is down, if one does") {
+    .timing("time-to-suspect", "the longest from a crash until a node suspects the one that is down, where one does") {
       facts in
-      guard let crash = facts.outages.first(where: { $0.isDown && $0.stretch.from >= facts.zero }) else { return nil }
-      let first = facts.detections.first { $0.suspect == crash.node && crash.stretch.covers($0.at) }
-      return first.map { ($0.at - crash.stretch.from).microseconds }
+      facts.outages.filter { $0.isDown && $0.stretch.from >= facts.zero }.compactMap { crash in
+        let first = facts.detections.first { $0.suspect == crash.node && crash.stretch.covers($0.at) }
+        return first.map { ($0.at - crash.stretch.from).microseconds }
+      }.max()
     }.about(.suspicions),
     .counting("false-deaths", "times that a node declares another one dead which has not been down") { facts in
       facts.tells(of: .verdicts) ? facts.milestones.count { $0.at >= facts.zero && facts.isWrongVerdict($0) } : nil

@@ -42,9 +42,9 @@ extension MeasureCatalog {
 extension RunFacts {
   /// When no write could commit, whoever led, as far as that is known; in order, counted from the zero of the run.
   package var withoutWrites: [Stretch] {
-    Stretch.gaps(
-      between: writable.map(\.stretch), until: Instant(microseconds: sinceZero(end)), knowingNothingOf: untold
-    ).map(bounded)
+    let last = Instant(microseconds: sinceZero(end))
+    return withoutBooting(Stretch.gaps(between: writable.map(\.stretch), until: last, knowingNothingOf: untold)).map(
+      bounded)
   }
 
   /// The same without the start-up, if that ends, so that it is alike whether the first leader is elected or appointed. Where a

@@ -23,10 +23,10 @@ public enum MeasureCatalog {
       $0.timeToStableLeader
     },
     .timing("time-without-leader", "how long nobody led, in all, as far as the run was observed") { facts in
-      facts.hasRoles ? facts.leaderless.reduce(0) { $0 + $1.length.microseconds } : nil
+      facts.hasRoles ? facts.measuredVacancies.reduce(0) { $0 + $1.length.microseconds } : nil
     }.cutShort(by: .stillLeaderless),
     .timing("longest-without-leader", "the longest single time during which nobody led") { facts in
-      facts.hasRoles ? facts.leaderless.map(\.length.microseconds).max() ?? 0 : nil
+      facts.hasRoles ? facts.measuredVacancies.map(\.length.microseconds).max() ?? 0 : nil
     }.cutShort(by: .unfinished),
   ]
 
@@ -56,6 +56,14 @@ public enum MeasureCatalog {
 }
 
 extension RunFacts {
+  /// The times without a leader that measures count.
+  package var measuredVacancies: [Stretch] { withoutBooting(leaderless) }
+
+  /// Of logs without the time before the first leader: it mostly says when somebody has started the processes.
+  func withoutBooting(_ gaps: [Stretch]) -> [Stretch] {
+    isImported && zero == .zero ? gaps.filter { $0.from > .zero || $0.isOpen } : gaps
+  }
+
   /// Nil where nodes come to lead without votes, so that nothing says which tries are one election, and where groups elect.
   fileprivate var votedElections: [Election]? {
     hasGroups || hasRoles && !dialect.capabilities.hasVotes ? nil : elections

@@ -56,7 +56,7 @@ extension RunFacts {
   package func reconvergence(ending divergence: Replication.Divergence) -> Reconvergence? {
     guard let last = catchUp(ending: divergence) else { return nil }
     let heals = cuts.filter { !$0.stretch.isOpen }
-    let returns = outages.filter { !$0.stretch.isOpen }
+    let returns = (outages + untoldOutages).filter { !$0.stretch.isOpen }
     let counts = Dictionary(returns.map { ($0.node, 1) }, uniquingKeysWith: +)
     let isOneHeal = Set(heals.map(\.stretch.to)).count == 1
     let all =

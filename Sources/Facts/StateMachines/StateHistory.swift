@@ -130,10 +130,14 @@ public struct StateHistory: Hashable, Sendable {
         }
         continue
       }
-      // What others say of a node may only confirm what it is.
-      if event.provenance != .logged, step.state == walkers[index].state, event.kind == .state, event.role == .follower
-      {
-        continue
+      if event.provenance != .logged, event.kind == .state, event.role == .follower {
+        // What others say of a node may only confirm what it is.
+        if step.state == walkers[index].state { continue }
+        // That it does not lead leaves open what it is instead.
+        if timeline.sourceLine(ofEvent: place) == nil {
+          walkers[index].vanish(at: event.time)
+          continue
+        }
       }
       if isInside {
         let isStart = machine.isStored && event.kind == .state && timeline.reasonCode(ofEvent: place) == "start"

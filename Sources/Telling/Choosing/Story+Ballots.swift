@@ -78,7 +78,12 @@ extension Story {
       }
     }
     let deciding = decision.flatMap { decision in ballots.first { $0.term == decision.term } }
-    drafts += (ballots.count > 3 ? deciding.map { [$0] } ?? [] : ballots).compactMap(remark(onPromisesIn:))
+    for ballot in ballots.count > 3 ? deciding.map({ [$0] }) ?? [] : ballots {
+      guard let remark = remark(onPromisesIn: ballot) else { continue }
+      // An older ballot that comes to its proposal after the decision changes nothing.
+      if let decision, ballot.term < decision.term, remark.at >= decision.at { continue }
+      drafts.append(remark)
+    }
     let adopted = decision.flatMap(adoption).flatMap { remark(onPromisesIn: $0.ballot) }
     return drafts + decisionRemarks() + [adopted].compactMap(\.self)
   }

@@ -13,7 +13,11 @@ extension Story {
 
   /// Without any fault, a short stall is what a transfer costs, and no lesson.
   func stalledGroups() -> (any Headline)? {
-    let worst = blows.first
+    let blows = blows
+    // A relapse is told with what has begun it.
+    let worst = blows.first.map { worst in
+      blows.first { $0.stalls[0].group == worst.stalls[0].group && [relapse(after: $0)] == worst.stalls } ?? worst
+    }
     if let late = lateStarts(longerThan: worst.map(cost) ?? .zero) { return GroupsStartLate(starts: late) }
     guard let worst else { return earlierStalls }
     let isGrave =
@@ -29,8 +33,28 @@ extension Story {
       !own.contains($0) && !$0.isOpen && $0.from < half && half < $0.to && $0.to <= worst.at + worst.longest
     }
     let hasCause = own.contains { $0 != nil }
-    return isGrave
-      ? GroupsStall(blow: worst, namesCause: !isProlonged, awaitsOtherFault: awaitsOther && hasCause) : earlierStalls
+    guard isGrave else { return earlierStalls }
+    return GroupsStall(
+      blow: worst, namesCause: !isProlonged, awaitsOtherFault: awaitsOther && hasCause, relapse: relapse(after: worst))
+  }
+
+  /// Where one group stalls: its next stall, if that comes of no fault and the time between them is not worth a mention.
+  private func relapse(after blow: Blow) -> Stall? {
+    guard blow.stalls.count == 1, let first = blow.stalls.first, !first.stretch.isOpen,
+      let next = facts.groupHistory?.stalls.first(where: { $0.group == first.group && $0.stretch.from > blow.at }),
+      (next.stretch.from - first.stretch.to) * 10 < min(first.stretch.length, next.stretch.length),
+      !facts.faults.contains(where: { $0.from == next.stretch.from })
+    else { return nil }
+    return next
+  }
+
+  /// Of a window in which every group can commit at one node from end to end.
+  var groupsWithoutStall: GroupsGoOn? {
+    guard !run.isWhole, facts.shown == nil, let history = facts.groupHistory, !history.groups.isEmpty else {
+      return nil
+    }
+    let reigns = history.reigns.filter { $0.stretch.isEarlier && $0.stretch.isOpen }
+    return reigns.count == history.groups.count ? GroupsGoOn(reigns: reigns, run: run) : nil
   }
 
   /// Those that reach farthest into a window.

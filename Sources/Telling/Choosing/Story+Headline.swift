@@ -35,7 +35,10 @@ extension Story {
     }
     if let empty = vacancyThroughout, let title = empty.title(in: words) { return (empty, title) }
     if let rest = restOfStandstill, let title = rest.title(in: words) { return (rest, title) }
-    if !run.isWhole, let remark = weightiestRemark(), let title = remark.title(in: words) { return (remark, title) }
+    if !run.isWhole || facts.shown != nil, let remark = weightiestRemark(), let title = remark.title(in: words) {
+      return (remark, title)
+    }
+    if let calm = groupsWithoutStall, let title = calm.title(in: words) { return (calm, title) }
     // Of a part, or of some of the nodes, a count would be one of something else than what is drawn.
     guard run.isWhole, facts.shown == nil else {
       let part = MessagesOfPart(run: run, messages: facts.shown == nil ? facts.messages : nil)
@@ -68,7 +71,7 @@ extension Story {
     guard facts.hasOneLog, !facts.isImported, facts.shown == nil, majority.isKnown, words.dialect.capabilities.hasVotes,
       standstills.first?.isEarlier == true
     else { return nil }
-    return timeWithoutWrites(standstills, facts.triggers(of: standstills))
+    return timeWithoutWrites(standstills)
   }
 
   /// Where a window ends before the fall of its leader is proven: any other lesson would take that for granted.
@@ -145,7 +148,21 @@ extension Story {
     return timeWithoutWrites(standstills, triggers)
   }
 
-  func timeWithoutWrites(_ standstills: [Stretch], _ triggers: [Trigger]) -> TimeWithoutWrites {
+  func timeWithoutWrites(_ standstills: [Stretch]) -> TimeWithoutWrites {
+    let triggers = zip(standstills, facts.triggers(of: standstills)).map { gap, trigger in
+      guard !trigger.isFault, trigger.fallen == nil, trigger.stall == nil else { return trigger }
+      // A higher term may reach the followers before the leader.
+      let writer = facts.writable.first { $0.stretch.to == gap.from }
+      var trigger = trigger
+      trigger.fallen = facts.leaderships.first {
+        $0.isDeposed && $0.node == writer?.node && $0.term == writer?.term && gap.covers($0.stretch.to)
+      }
+      return trigger
+    }
+    return timeWithoutWrites(standstills, triggers)
+  }
+
+  private func timeWithoutWrites(_ standstills: [Stretch], _ triggers: [Trigger]) -> TimeWithoutWrites {
     // A stop between two first leaders is of the start, and no cost of the faults that a headline counts.
     let early = isAboutIncidents ? standstills.count { $0.to <= min(endOfColdStart, firstFault) } : 0
     if early > 0, case let cost = timeWithoutWrites(Array(standstills[early...]), Array(triggers[early...])),
@@ -174,7 +191,7 @@ extension Story {
     if majority.isKnown, !standstills.isEmpty,
       !begun.isEmpty || isAboutIncidents && Set(facts.cuts.map(\.sides)).count > 1
     {
-      return timeWithoutWrites(standstills, facts.triggers(of: standstills))
+      return timeWithoutWrites(standstills)
     }
     return SeveralTroubles(
       run: run, crashes: crashes, stops: stops, cuts: facts.cuts, elections: facts.elections,
@@ -205,6 +222,9 @@ extension Story {
     guard repeated.count == 1, facts.faults.count < 2,
       facts.faults.allSatisfy({ $0.from <= repeated[0].request.attempts.last?.at ?? .never })
     else { return nil }
+    // Nor is it in a window with an election, where those that were asked first have only said no.
+    let wasTakenBefore = repeated[0].request.attempts.dropLast().contains { $0.entry != nil }
+    if !run.isWhole, !wasTakenBefore, facts.elections.contains(where: \.isWon) { return nil }
     return ClientAsksAgain(command: repeated[0])
   }
 

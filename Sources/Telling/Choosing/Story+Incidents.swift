@@ -54,7 +54,9 @@ extension Story {
   /// The same headline, unless it tells of one takeover and writes stop for half as long again at other times, or only counts elections, or
   /// blames a fault that comes when they have long stopped: then for how long writes stop in all.
   func orCostOfAll(_ headline: any Headline) -> any Headline {
-    guard hasFewIncidents, majority.isKnown, words.dialect.capabilities.hasVotes else { return headline }
+    guard hasFewIncidents || facts.servesThroughFaults && facts.hasOneLog && !facts.isImported, majority.isKnown,
+      words.dialect.capabilities.hasVotes
+    else { return headline }
     let all = facts.unwritable.filter { !$0.isStartUp }
     let caused = all.filter { $0.from >= firstFault }
     let lapse = (headline as? MajorityLost).flatMap { $0.standstill.outages.isEmpty ? nil : $0.standstill.stretch }
@@ -62,16 +64,17 @@ extension Story {
     if let blamed,
       caused.contains(where: { !$0.isOpen && $0.covers(blamed.from) && $0.isWellUnderWay(at: blamed.from) })
     {
-      return timeWithoutWrites(all, facts.triggers(of: all))
+      return timeWithoutWrites(all)
     }
     guard run.isWhole else { return headline }
-    let own = successor(in: headline).flatMap { next in caused.last { $0.from <= next.stretch.from } }
+    let split = (headline as? SplitVotes).flatMap { $0.previous == nil ? nil : $0.lost.first?.start }
+    let own = (successor(in: headline)?.stretch.from ?? split).flatMap { time in caused.last { $0.from <= time } }
     // A deposition is the rarer lesson, and counts thrice.
     let deposition = Self.deposed(in: headline).flatMap { old in caused.last { $0.from <= old.stretch.to } }
     guard let told = headline is ElectionsCounted ? .zero : own?.length ?? deposition.map({ $0.length * 3 }),
       caused.reduce(Elapsed.zero, { $0 + $1.length }) * 2 > told * 3
     else { return headline }
-    return timeWithoutWrites(all, facts.triggers(of: all))
+    return timeWithoutWrites(all)
   }
 
   /// Whether one elected leader has no other trouble during an outage, so that whom it reaches says how it fares.

@@ -26,6 +26,8 @@ extension Story {
     let (all, failed) = (facts.elections.count, facts.elections.count { $0.outcome == .split || $0.outcome == .failed })
     guard all > 12, failed < all, failed * 10 > all * 9 else { return nil }
     if facts.leaderships.isEmpty { return noLeader() }
+    // The others would be taken for won.
+    guard facts.elections.contains(where: \.isWon) else { return nil }
     return ElectionsInVain(elections: Count("elections in vain", failed, of: all))
   }
 

@@ -150,6 +150,8 @@ extension Story {
       leads.append(next)
     }
     guard awake.count > 2, leads.count > 1 else { return nil }
+    // Where the first of three has no log, what becomes of the second is all that is known.
+    if awake.count == 3, leads.count == 3, leads[0].ending == .unseen, deposedLeader() != nil { return nil }
     let deaf = facts.elections.filter { $0.isWon && ($0.candidacies.first?.missed ?? 0) > 0 }.count
     let partial =
       facts.cuts.count > Episodes.detailed ? [] : facts.cuts.filter { !$0.isComplete(among: facts.nodes.count) }
@@ -198,11 +200,10 @@ extension Story {
       outage.node != leader.node && outage.stretch.from >= leader.stretch.from && !outage.stretch.isEarlier
     }
     if during.isEmpty || facts.outages.contains(where: { $0.node == leader.node }) { return nil }
-    // Beside nodes that are down, a change of voters may leave it too few.
-    let standstills = facts.unwritable.filter { gap in facts.membershipChanges.contains { $0.at == gap.from } }
+    // That it goes on leading would hide that it does so in vain.
+    let standstills = facts.unwritable.filter { !$0.isStartUp }
     if standstills.contains(where: { $0.length * 20 > run.length }), !facts.isImported {
-      let all = facts.unwritable.filter { !$0.isStartUp }
-      return timeWithoutWrites(all, facts.triggers(of: all))
+      return timeWithoutWrites(standstills)
     }
     return LeadsOn(leadership: leader, outages: during, disks: during.compactMap(failingDisk))
   }

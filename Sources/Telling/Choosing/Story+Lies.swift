@@ -67,6 +67,13 @@ extension Story {
     return [Draft(HonestAgree(decision: decision, liars: facts.liars), at: last.at, Weight.allDecide)]
   }
 
+  /// Of a window behind the lies: the honest nodes that decide in it, if they do so alike.
+  var honestDeciders: SomeDecide? {
+    let decided = facts.decided.filter { facts.isHonest($0.node) && isShown($0.node) }
+    guard let first = decided.first, decided.allSatisfy({ $0.value == first.value }) else { return nil }
+    return SomeDecide(decisions: decided)
+  }
+
   private var honestOutcome: HonestOutcome? {
     guard run.isWhole, facts.shown == nil else { return nil }
     if let agreed = facts.agreedByTheHonest { return .agreed(agreed) }

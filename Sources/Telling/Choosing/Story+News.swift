@@ -4,6 +4,7 @@ import Timelines
 extension Story {
   /// What a run without leaders came to.
   func spread() -> (any Headline)? {
+    if !facts.untoldLiars.isEmpty, !facts.decisions.isEmpty { return honestDeciders }
     if let decision = facts.decisions.first, facts.decisions.count == 1 {
       // What was over before the part that is told is no news.
       guard decision.stretch.to >= facts.begin, facts.nodes.count > 1 else { return nil }
@@ -43,7 +44,7 @@ extension Story {
 
   func spreadRemarks() -> [Draft] {
     // Where somebody lies, that is the story, and what comes of it.
-    guard facts.liars.isEmpty else { return honestAgreementRemarks() }
+    guard facts.liars.isEmpty, facts.untoldLiars.isEmpty else { return honestAgreementRemarks() }
     return newsRemarks() + (remarksOnSmoothTransaction() ?? decisionRemarks()) + tossRemarks()
   }
 

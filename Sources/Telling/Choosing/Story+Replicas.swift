@@ -21,9 +21,11 @@ extension Story {
       let apart = reunion?.isOnlyHeal == true && !last.stretch.isOpen ? reunion?.divergence?.stretch : nil
       let hasAll = losses.allSatisfy { apart?.covers($0.givenUp) == true }
       // The time since the heal says nothing while a replica is still away.
-      let isProlonged = facts.outages.contains {
-        apart?.covers($0.stretch.to) == true && $0.stretch.to > reunion?.cut.stretch.to ?? .never
-      }
+      let isProlonged =
+        facts.outagesLeftOut > 0
+        || facts.outages.contains {
+          apart?.covers($0.stretch.to) == true && $0.stretch.to > reunion?.cut.stretch.to ?? .never
+        }
       return WritesLost(losses: losses, reunion: hasAll && !isProlonged ? reunion : nil)
     }
     if last.stretch.isOpen, !isLastWriteUnderWay(in: store) {

@@ -56,8 +56,7 @@ extension Story {
         lead.stretch.from > first.new.stretch.from && !rest.contains { $0.new == lead }
       }
       let areUncut = others.allSatisfy { lead in !facts.cuts.contains { $0.stretch.holds(at: lead.stretch.from) } }
-      let more = MoreTakeovers(
-        takeovers: rest, afterHeals: areUncut && rest.count <= 3 && others.count <= 3 ? others : [], cuts: facts.cuts)
+      let more = MoreTakeovers(takeovers: rest, others: others, areOthersUncut: areUncut, cuts: facts.cuts)
       told.append(Draft(more, at: next.start, node: next.new.node, Weight.takeover))
     }
     return told

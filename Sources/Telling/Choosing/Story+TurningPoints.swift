@@ -24,7 +24,6 @@ extension Story {
 
   /// Of a run or a part of it that has no lesson: the weightiest remark on what happens in it, of those that fit into a line.
   func weightiestRemark(where isWanted: (any Remark) -> Bool = { _ in true }) -> RemarkHeads? {
-    guard facts.shown == nil else { return nil }
     let news = withLikesToldOnce(allRemarks()).filter { $0.at > facts.begin && isWanted($0.sentence) }
     let ranked = news.enumerated().sorted { ($1.element.weight, $0.offset) < ($0.element.weight, $1.offset) }
     return ranked.lazy.compactMap { heading($0.element) }.first { $0.title(in: words) != nil }

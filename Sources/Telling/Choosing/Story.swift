@@ -22,6 +22,8 @@ struct Story {
   /// Whether a sentence names no node that is left out; the sides of a cut may.
   func isOfShown(_ sentence: any Sentence) -> Bool {
     guard let shown = facts.shown else { return true }
+    // Who has acknowledged a write has lost it, whoever gives it up.
+    if let lost = sentence as? WritesLost { return lost.losses.allSatisfy { shown.contains($0.node) } }
     return sentence.claims.allSatisfy { claim in claim.named.allSatisfy(shown.contains) }
   }
 

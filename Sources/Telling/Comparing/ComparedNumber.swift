@@ -49,6 +49,11 @@ public struct ComparedNumber: Sendable {
   /// Whether it is a time without a leader.
   var isVacancy: Bool { ["time-without-leader", "longest-without-leader"].contains(compared.measure.name) }
 
+  /// Whether it is a time without a leader or without writes, in which some runs end and others do not.
+  var tellsWhoIsStuck: Bool {
+    (isVacancy || ["time-without-writes", "downtime"].contains(compared.measure.name)) && Set(isCutShort).count > 1
+  }
+
   /// Whether it counts a leader without its quorum like any other.
   var isOfOffice: Bool { Self.vacancies.contains(compared.measure.name) }
 
@@ -158,7 +163,7 @@ public struct ComparedNumber: Sendable {
 
   /// Whether a run is down for much longer than it is without a leader: one stays in office without its quorum.
   static func isFlatteredByOffice(_ facts: RunFacts) -> Bool {
-    guard !facts.isImported, !facts.cuts.isEmpty, let downtime = facts.downtime else { return false }
+    guard !facts.isImported, !facts.faults.isEmpty, let downtime = facts.downtime else { return false }
     let (down, vacant) = (downtime.map(\.length), facts.leaderless.filter { !$0.isStartUp }.map(\.length))
     return down.reduce(.zero, +) > vacant.reduce(.zero, +) * 2 && down.reduce(.zero, +) * 10 > facts.end - facts.zero
   }
@@ -214,10 +219,11 @@ public struct ComparedNumber: Sendable {
 
   /// Nil where logs leave no more than a tenth of it open.
   private static func range(of measure: Measure, in facts: RunFacts) -> String? {
-    guard measure.name == "longest-without-leader", let longest = facts.leaderless.max(by: { $0.length < $1.length })
+    guard measure.name == "longest-without-leader",
+      let longest = facts.measuredVacancies.max(by: { $0.length < $1.length })
     else { return Wording.roughLength(inAll: stretches(of: measure, in: facts)) }
     // Another one may have been longer than that which seems the longest.
-    let bounds = facts.leaderless.map(\.lengths)
+    let bounds = facts.measuredVacancies.map(\.lengths)
     let (least, most) = (bounds.map(\.lowerBound).max() ?? .zero, bounds.map(\.upperBound).max() ?? .zero)
     guard most > longest.lengths.upperBound else { return Wording.roughLength(inAll: [longest]) }
     return (most - least) * 10 > longest.length ? Wording.length(longest.length, within: least...most) : nil
@@ -226,7 +232,7 @@ public struct ComparedNumber: Sendable {
   /// Those of which a measure is the sum; none for other measures.
   private static func stretches(of measure: Measure, in facts: RunFacts) -> [Stretch] {
     switch measure.name {
-    case "time-without-leader": facts.leaderless
+    case "time-without-leader": facts.measuredVacancies
     case "time-without-writes": facts.withoutWrites
     default: []
     }

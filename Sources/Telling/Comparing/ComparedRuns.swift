@@ -124,13 +124,13 @@ public struct ComparedRuns: Sendable {
     if runs.count == 2, number.values.allSatisfy({ $0 != nil }) {
       return NumberDiffers(by: by, number: number, isChange: sources.isChange)
     }
-    return NumberRanges(by: by, number: number, hasNames: !sources.seedsDiffer)
+    return NumberRanges(by: by, number: number, hasNames: !sources.seedsDiffer, factors: sources.factors)
   }
 
   /// A run that is left without a leader has not done better by having had fewer elections; nor are runs alike of which one takes twice
   /// the messages.
   private static func mostTelling(of numbers: [ComparedNumber]) -> ComparedNumber? {
-    let stuck = numbers.first { $0.isVacancy && Set($0.isCutShort).count > 1 }
+    let stuck = numbers.first { $0.tellsWhoIsStuck && $0.isVacancy } ?? numbers.first(where: \.tellsWhoIsStuck)
     if let number = numbers.first(where: \.isGrave) ?? stuck { return number }
     if let marked = numbers.first(where: \.isMarked) {
       // Answers that take a few milliseconds more are no lesson beside standstills that differ by far more.

@@ -84,7 +84,8 @@ extension AlignedRun {
     let leads = facts.dialect.capabilities.has(.decree) ? [] : facts.leaderships
     // Where a leader falls or the network is cut, what matters is who follows.
     let outage = facts.outages.first { $0.ledTerm != nil && $0.stretch.from >= zero }?.stretch
-    let fall = (outage ?? facts.cuts.first { $0.stretch.from >= zero }?.stretch).map { Instant.zero + ($0.from - zero) }
+    let cut = facts.cuts.first { $0.stretch.from >= zero }?.stretch
+    let fall = [outage, cut].compactMap { $0?.from }.min().map { Instant.zero + ($0 - zero) }
     // A leader that loses its followers steps down, and does not fall.
     let vacancy = facts.faults.isEmpty ? nil : facts.leaderless.first { !$0.isStartUp && $0.from > .zero }?.from
     let successor = (fall ?? vacancy).flatMap { fall in leads.first { $0.stretch.from > fall } }

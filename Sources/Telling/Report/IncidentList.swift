@@ -63,8 +63,14 @@ public struct IncidentList {
     if !incident.cuts.isEmpty {
       parts.append(incident.cuts.count == 1 ? "cut" : Wording.count(incident.cuts.count, "cut"))
     }
-    if incident.stalls.contains(where: { $0.cause == .disk }) { parts.append("slow disk") }
-    if incident.stalls.contains(where: { $0.cause != .disk }) { parts.append("failed handover") }
+    let stalls = incident.stalls.map { stall in
+      switch stall.cause {
+      case .disk: "slow disk"
+      case .handover: "failed handover"
+      case .losses: "lost messages"
+      }
+    }
+    for stall in stalls where !parts.contains(stall) { parts.append(stall) }
     return parts.isEmpty ? words.noLeader : parts.joined(separator: ", ")
   }
 }

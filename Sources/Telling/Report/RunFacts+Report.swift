@@ -158,7 +158,7 @@ extension RunFacts {
     // Where nobody decides anything, a request is news to spread, and wants no answer.
     let answers = hasRoles || !decisions.isEmpty || requests.contains { $0.answered != nil }
     for request in requests where request.attempts.count > 1 || !request.succeeded && answers {
-      let asked = request.attempts.count > 1 ? "\(Wording.repeats(of: request)), " : ""
+      let asked = request.attempts.count > 1 ? "\(words.repeats(of: request)), " : ""
       rows.append(["request \(request.number)", text(request.text), asked + fate(of: request, words)])
     }
     return rows

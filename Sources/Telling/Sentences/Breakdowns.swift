@@ -49,6 +49,10 @@ struct TimeIsSpent: Breakdown {
     // What lies before the interruption is no part of it.
     var turns = [(at: max(failover.firstAttempt, gap.from), what: attempt)]
     var winner = failover.first == lead.node ? "it" : words.name(lead.node)
+    if let vain = failover.inVain, turns[0].at < vain.at, vain.at < failover.lastAttempt ?? .zero {
+      turns.append((vain.at, "\(words.name(vain.node)) \(words.stand.one) \(words.term(vain.term)) in vain"))
+      winner = words.name(lead.node)
+    }
     if let last = failover.lastAttempt, (last - turns[0].at) * 100 > gap.length, last < lead.stretch.from {
       let verb = words.dialect.capabilities.hasVotes ? words.stand.one : "enters"
       turns.append((last, "\(winner) \(verb) \(words.term(lead.term))"))
@@ -68,15 +72,19 @@ struct WaitsForMajority: Breakdown {
 
   func parts(in words: Wording) -> [Prose] {
     let (gap, own) = (interruption.stretch, lapses.map(\.stretch))
+    let length = Wording.length(inAll: own)
     let lacking = say(
-      "", (words.isOfLogs ? "about " : "") + Wording.length(inAll: own), " in which no node reaches a \(words.majority)"
-    )
+      "", (words.isOfLogs && length.first?.isNumber == true ? "about " : "") + length,
+      " in which no node reaches a \(words.majority)")
     let rest = own.reduce(gap.length) { $0 - $1.length }
-    guard rest > .zero, !gap.isEarlier, !gap.isLater else { return [lacking] }
+    guard rest > .zero else { return [lacking] }
+    // At the edge of a window it is only the part that is seen.
+    let isCut = gap.isEarlier && own.first?.from != gap.from || gap.isLater && own.last?.to != gap.to
     return [
       lacking,
       say(
-        "", "\(rest)", " with a \(words.majority) in reach, but no \(words.leader.one) that can \(words.commit.many)"),
+        "", "\(isCut ? "at least " : "")\(rest)",
+        " with a \(words.majority) in reach, but no \(words.leader.one) that can \(words.commit.many)"),
     ]
   }
 

@@ -281,7 +281,7 @@ struct WaitOfClient: Sentence {
     let attempts = fate.request.attempts.count
     let again =
       (fate.isTakenOnWaking ? " since its node woke" : "")
-      + (attempts > 1 ? ", \(Wording.repeats(of: fate.request))" : "")
+      + (attempts > 1 ? ", \(words.repeats(of: fate.request))" : "")
     if let done = fate.done { return "\(done - fate.begun)\(again)" }
     if fate.isUnderWay { return "under way" }
     if attempts == 0 { return "reached no node" }

@@ -161,8 +161,41 @@ struct NumberRanges: TableSentence {
   let by: ComparedBy
   let number: ComparedValues
   let hasNames: Bool
+  /// Of several settings that vary: what each is in every run.
+  var factors: [[Header.Parameter]] = []
 
-  var wordings: [String] {
+  /// The setting that decides is worth a second line.
+  var wordings: [String] { number.alike == nil ? ofDecisiveFactor.map { [$0] } ?? ofRuns : ofRuns }
+
+  /// "With conflicts siblings: no lost writes; with lastWriterWins: one", of the setting at whose two values the runs lie farthest
+  /// apart, whatever else they are set to. Nil where they overlap for each setting.
+  private var ofDecisiveFactor: String? {
+    let known = number.values.compactMap { $0 }
+    guard known.count == number.values.count else { return nil }
+    typealias Level = (setting: Header.Parameter, range: ClosedRange<Int64>)
+    let pairs = factors.compactMap { settings -> (low: Level, high: Level)? in
+      let levels = settings.map { setting -> Level in
+        let own = zip(settings, known).filter { $0.0 == setting }.map(\.1)
+        return (setting, (own.min() ?? 0)...(own.max() ?? 0))
+      }
+      guard let low = levels.min(by: { $0.range.upperBound < $1.range.upperBound }),
+        let high = levels.max(by: { $0.range.lowerBound < $1.range.lowerBound }),
+        low.range.upperBound < high.range.lowerBound, Set(settings).count < settings.count
+      else { return nil }
+      return (low, high)
+    }
+    func gap(_ pair: (low: Level, high: Level)) -> Int64 { pair.high.range.lowerBound - pair.low.range.upperBound }
+    guard let (low, high) = pairs.max(by: { gap($0) < gap($1) }) else { return nil }
+    let (worst, best) = (high.range.lowerBound, low.range.upperBound)
+    let most = (high.range.count > 1 ? "at least " : "") + number.brief(worst)
+    let least = best == 0 ? "none" : (low.range.count > 1 ? "at most " : "") + number.told(best)
+    // "off" says nothing without the name of what it switches.
+    let isName = low.setting.value.allSatisfy(\.isLetter) && low.setting.value.count > 3
+    let other = isName ? Wording.row([low.setting]) : Wording.settings([low.setting])
+    return "With \(Wording.settings([high.setting])): \(most); with \(other): \(least)"
+  }
+
+  private var ofRuns: [String] {
     let known = number.values.compactMap { $0 }
     let share = "\(Wording.word(known.count)) of \(Wording.word(number.values.count)) runs"
     guard let low = known.min(), let high = known.max(), low < high else {

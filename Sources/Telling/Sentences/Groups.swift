@@ -8,6 +8,8 @@ struct GroupsStall: Headline, Remark {
   var namesCause = true
   /// Whether the stall lasts until another fault is over, so that its cause does not account for its length.
   var awaitsOtherFault = false
+  /// Of its only group: the stall that follows at once.
+  var relapse: Stall?
 
   private func subject(_ words: Wording) -> String {
     let (count, noun) = (blow.stalls.count, words.dialect.words[.group])
@@ -38,7 +40,11 @@ struct GroupsStall: Headline, Remark {
       ? "\(subject(words, count: blow.stalls.count + blow.others)) stall, \(Wording.word(blow.stalls.count)) of them\(length)"
       : "\(subject(words)) cannot \(words.commit.many)\(length)"
     let opening = awaitsOtherFault ? "Several faults: " : cause
-    return [namesCause ? opening.map { $0 + plain } : nil, Wording.capitalised(plain)].compactMap { $0 }
+    let again = relapse.map {
+      $0.stretch.isOpen ? ", then again \(words.end(of: $0.stretch))" : ", then \($0.stretch.length) more"
+    }
+    let whole = plain + (again ?? "")
+    return [namesCause ? opening.map { $0 + whole } : nil, Wording.capitalised(whole)].compactMap { $0 }
   }
 
   /// The cause is worth a longer line.
@@ -92,6 +98,18 @@ struct GroupsStillStall: Headline {
   func wordings(in words: Wording) -> [String] {
     let when = "from \(words.start(of: stalls[0].stretch)) \(words.end(of: stalls[0].stretch))"
     return words.subjects(ofGroups: stalls.map(\.group)).map { "\($0) cannot \(words.commit.many) \(when)" }
+  }
+}
+
+/// "All five ranges can commit from 500 ms to 800 ms".
+struct GroupsGoOn: Headline {
+  /// One for each group, from end to end.
+  let reigns: [GroupReign]
+  let run: Span
+
+  func wordings(in words: Wording) -> [String] {
+    let all = Wording.all(reigns.count, words.dialect.words[.group].one)
+    return [Wording.capitalised("\(all) can \(words.commit.many) \(words.extent(of: run))")]
   }
 }
 

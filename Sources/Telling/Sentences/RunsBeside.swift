@@ -27,7 +27,8 @@ struct RunsAbout: Sentence {
     if let source {
       let clauses = zip(summaries, words).map { $0.clauses(in: $1) }
       let common = clauses.map { zip(clauses[0], $0).prefix { $0 == $1 }.count }.min() ?? 0
-      if Set(summaries.map(\.nodes.number)).count > 1 {
+      // A fault that only some runs have would be taken for an effect of what varies.
+      if Set(summaries.map(\.nodes.number)).count > 1 || Set(troubles).count > 1 {
         return outline(in: words, called: labels) + (source.seed.map { " Seed \($0)." } ?? "")
       }
       let shared =
@@ -72,11 +73,13 @@ struct RunsAbout: Sentence {
   private func outline(in words: [Wording], called labels: [String]) -> String {
     let shared = sharedTroubles
     let others = zip(labels, troubles).map { ($0, $1.filter { !shared.contains($0) }) }.filter { !$1.isEmpty }
-    let each = others.map { "\(Wording.join($1)) in \($0)" }.joined(separator: ", ")
+    let each = others.map { "\(Wording.join($1)) \(source == nil ? "in \($0)" : Wording.with($0))" }.joined(
+      separator: ", ")
     // Who reads only what they share takes it for all.
     let rest = others.isEmpty ? "" : each.count <= Self.line / 2 ? ", \(each)" : ", and other faults in some"
+    let own = source == nil || others.isEmpty ? "" : "; \(each.count <= Self.line / 2 ? each : "the faults differ")"
     return systemsAndSizes(in: words, called: labels)
-      + (shared.isEmpty ? "." : "; \(Wording.join(shared)) in each run\(rest).")
+      + (shared.isEmpty ? "\(own)." : "; \(Wording.join(shared)) in each run\(rest).")
   }
 
   /// "one crash", "two liars", by run.

@@ -23,8 +23,9 @@ struct IsSetBack: Remark {
     let reasons =
       ((obstacles.lacksMajority
       ? ["it reaches no \(words.majority)"]
-      : answers + [outdated] + losses + [words.absence(setback.absences)])
-      + [obstacles.outage.map { "it \(words.falls($0))" }]).compactMap(\.self)
+      : answers + [outdated] + losses + [obstacles.outage == nil ? words.absence(setback.absences) : nil])
+      + [obstacles.outage.map { "\(answers == [nil, nil] ? "it" : words.name($0.node)) \(words.falls($0))" }])
+      .compactMap(\.self)
     return say(
       "", "\(words.name(setback.node)) \(deed) in vain",
       reasons.isEmpty ? "." : ": \(reasons.joined(separator: "; ")).")

@@ -6,7 +6,12 @@ struct LeaderStalls: Remark {
   let stall: LeaderStall
 
   func told(in words: Wording) -> Prose {
-    let effect = stall.cause == .disk ? "sends nothing while it waits for a write" : "takes no write meanwhile"
+    let effect =
+      switch stall.cause {
+      case .disk: "sends nothing while it waits for a write"
+      case .handover: "takes no write meanwhile"
+      case .losses: "exchanges none with a \(words.majority)"
+      }
     return say("", words.told(stall), ": it \(effect).")
   }
 }
@@ -29,6 +34,7 @@ extension Wording {
     let subject = name(stall.node) + (stall.stretch.isEarlier ? " still" : "")
     return switch stall.cause {
     case .disk: "\(subject) stalls on its disk"
+    case .losses: "\(name(stall.node)) is \(stall.stretch.isEarlier ? "still " : "")cut off by lost messages"
     case .handover(let successor): "\(subject) waits in vain for \(name(successor)) to take over"
     }
   }

@@ -41,19 +41,23 @@ struct StandsBehindCut: Remark {
 /// "Two more takeovers, t3 and t5, each by a node that is cut from the leader. t4 and t6 begin with all links up."
 struct MoreTakeovers: Remark {
   let takeovers: [Takeover]
-  /// All other leads since the first takeover, where each begins while no link is cut.
-  let afterHeals: [Leadership]
+  /// All other leads since the first takeover.
+  let others: [Leadership]
+  /// Whether each of these begins while no link is cut.
+  let areOthersUncut: Bool
   let cuts: [Cut]
 
   func told(in words: Wording) -> Prose {
     let (count, isOne) = (Wording.capitalised(Wording.count(takeovers.count, "more takeover")), takeovers.count == 1)
     let cause = "by a node that is cut from the \(words.leader.one)."
-    guard !afterHeals.isEmpty else { return say("", count, " \(isOne ? "follows," : "follow, each") \(cause)") }
-    let (own, others) = (words.terms(takeovers.map(\.new.term)), words.terms(afterHeals.map(\.term)))
+    guard areOthersUncut, (1...3).contains(others.count), takeovers.count <= 3 else {
+      let rest = others.isEmpty ? "" : " Besides, the \(words.leader.one) changes \(Wording.times(others.count))."
+      return say("", count, " \(isOne ? "follows," : "follow, each") \(cause)\(rest)")
+    }
+    let (own, rest) = (words.terms(takeovers.map(\.new.term)), words.terms(others.map(\.term)))
     return say(
       "", count,
-      ", \(own), \(isOne ? "" : "each ")\(cause) \(others) \(afterHeals.count == 1 ? "begins" : "begin") with all links up."
-    )
+      ", \(own), \(isOne ? "" : "each ")\(cause) \(rest) \(others.count == 1 ? "begins" : "begin") with all links up.")
   }
 }
 

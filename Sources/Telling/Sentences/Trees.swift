@@ -89,7 +89,7 @@ struct ExchangeCosts: Remark {
     guard isComplete else { return say("", price, " for all that was sent, whether or not it arrived.") }
     // Sizes that no run has would overflow in a ratio.
     guard let all = bill.everything?.bytes, max(all, bill.bytes) < 1 << 48 else { return say("", price, ".") }
-    if all == 0 { return say("", price, ", where there is no record to send yet.") }
+    if all == 0 { return say("", price, ", where there is no record to send.") }
     let ratio =
       bill.bytes > all
       ? "\(Wording.decimal(bill.bytes, by: all)) times" : "\(Wording.percent(bill.bytes, of: all)) of"

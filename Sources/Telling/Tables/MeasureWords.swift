@@ -145,8 +145,8 @@ struct MeasureWords: Sendable {
       "answer every request within", "answer the slowest request after", brief: "for the slowest request",
       less: "answers requests sooner", more: "answers requests later", missing: "take no request or refuse one"),
     "time-to-suspect": time(
-      "notice the crash within", "notice the crash after", brief: "to notice the crash",
-      less: "shows the crash sooner", more: "shows the crash later", missing: "have no new suspicion after a crash"),
+      "notice a crash within", "notice a crash after", brief: "to notice a crash",
+      less: "shows a crash sooner", more: "shows a crash later", missing: "have no new suspicion after a crash"),
     "undone-requests": count(
       "request not done", "requests not done", deed: ("leaves a request undone", "leave a request undone")),
     "lost-blocks": count("lost block", "lost blocks"),
