@@ -94,6 +94,12 @@ extension NaiveChecks {
       return zip(answers, answers.dropFirst()).contains { $0 == claim["from_us"].number && $1 == claim["to_us"].number }
     },
     "stalls on its disk": { run, claim in run.hasStall(claim) },
+    "is cut off by losses": { run, claim in
+      guard let node = claim["node"].text, let at = claim["at_us"].number else { return false }
+      let reached = run.reach(of: node, at: at)
+      return run.leading(at: at).contains { $0.node == node } && run.isMajority(reached, for: node, at: at)
+        && run.writer(at: at) == nil && reached.contains { run.isDead(between: node, and: $0, at: at) }
+    },
     "hands over in vain": { run, claim in claim["successor"] != .null && run.hasStall(claim) },
     "waits for its disk": { run, claim in
       let step = run.events.filter { $0.node == claim["node"].text && $0.time == claim["at_us"].number }

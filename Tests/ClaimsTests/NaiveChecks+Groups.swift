@@ -17,6 +17,12 @@ extension NaiveChecks {
       return run.writer(of: group, at: to) == claim["after"].text && goesOn == claim["open"].flag
         && (goesOn ? to == run.end : run.momentsOfGroups.contains(to))
     },
+    "group can commit": { run, claim in
+      guard let group = claim["group"].text, let from = claim["from_us"].number, let to = claim["to_us"].number
+      else { return false }
+      let moments = [from] + run.momentsOfGroups.filter { from < $0 && $0 < to }
+      return moments.allSatisfy { run.writer(of: group, at: $0) == claim["node"].text }
+    },
     "starts late": { run, claim in
       guard let group = claim["group"].text, run.lives(group, at: 0) else { return false }
       return run.momentsOfGroups.sorted().first { run.writer(of: group, at: $0) != nil } == claim["at_us"].number

@@ -268,10 +268,11 @@ enum NaiveMeasures {
       return Set(run.events("request").map { $0.number("number") }).subtracting(done).count
     },
     "time-to-suspect": { run in
-      guard let crash = run.events.first(where: { ["crash", "stop"].contains($0.kind) }) else { return nil }
-      let back = run.events("restart", on: crash.node).first?.time ?? run.end
-      return run.events("detect").first { $0.text("suspect") == crash.node && crash.time <= $0.time && $0.time <= back }
-        .map { $0.time - crash.time }
+      run.events.filter { ["crash", "stop"].contains($0.kind) }.compactMap { crash in
+        let back = run.events("restart", on: crash.node).first { $0.time >= crash.time }?.time ?? run.end
+        let own = run.events("detect").filter { $0.text("suspect") == crash.node }
+        return own.first { crash.time <= $0.time && $0.time <= back }.map { $0.time - crash.time }
+      }.max()
     },
     "false-deaths": { run in
       guard run.header["system"].text == "swim" else { return nil }

@@ -72,6 +72,7 @@ final class NaiveRun {
     events = all.filter { $0.time <= last && !isGrouped($0) }
     grouped = all.filter { $0.time <= last && isGrouped($0) }
     leaderStalls = Self.leaderStalls(among: isSimulated ? all : [], end: wholeEnd)
+    deadLinks = Self.deadLinks(among: isSimulated ? all : [])
     self.begin = begin
     end = min(last, wholeEnd)
     for event in events { read(event) }
@@ -81,6 +82,7 @@ final class NaiveRun {
 
   /// Of the whole run: only its end tells a stall from a short wait.
   let leaderStalls: [Stall]
+  let deadLinks: [DeadLink]
 
   /// Long writes of leaders during which a follower rises, and handovers that are given up, from their last commits on.
   private static func leaderStalls(among events: [Event], end: Int) -> [Stall] {
@@ -225,7 +227,7 @@ final class NaiveRun {
   func turns(from: Int, to: Int) -> [Int] {
     let kinds = Self.faultKinds + ["partition", "heal", "state", "membership"]
     let turns = events.filter { kinds.contains($0.kind) || $0.text("code") == "established" }
-    let stalls: [Int] = leaderStalls.flatMap { [$0.from, $0.to] }
+    let stalls: [Int] = leaderStalls.flatMap { [$0.from, $0.to] } + deadLinks.flatMap { [$0.from, $0.to] }
     return [from]
       + (turns.map(\.time) + stalls + losses.flatMap(\.oks).map(\.sent)).filter { from < $0 && $0 < to }.sorted()
   }
@@ -344,6 +346,7 @@ final class NaiveRun {
       return isMajority(
         reach(of: lead.node, at: time).filter {
           term(of: $0, at: time) <= own && !isLooking($0, at: time) && !lacksLostEntries($0, under: lead, at: time)
+            && !isDead(between: lead.node, and: $0, at: time)
         }, for: lead.node, at: time)
     }?.node
   }

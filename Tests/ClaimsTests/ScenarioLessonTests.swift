@@ -87,6 +87,32 @@ struct ScenarioLessonTests {
       """)
   }
 
+  @Test(arguments: ["raft", "raft-service", "multi-paxos", "zab-ensemble"], 0..<8)
+  func `where a leader is said to be able to commit, lost messages keep no command waiting`(system: String, seed: Int)
+    throws
+  {
+    let run = { (rules: String, asked: String) in
+      try Scenario(
+        reading: """
+          protocol: \(system)
+          nodes: \(5 + seed % 5)
+          duration: 4s
+          network: {rules: [\(rules)]}
+          events: [{at: \(1100 + 30 * seed)ms, propose: x=1, to: \(asked)}]
+          """, file: "s.yaml", name: "s"
+      ).run(seed: UInt64(seed))
+    }
+    let calm = RunFacts(of: try run("", "A"), in: ProtocolCatalog.dialects)
+    let leader = try #require(calm.leaderships.last { $0.stretch.from < .milliseconds(1000) }).node
+    let told = try Told(run("drop every message to \(calm.name(leader)) sent 1s..\(2 + seed % 3)s", calm.name(leader)))
+    let asked = try #require(told.facts.requests.first).at
+    let done = told.facts.commitments.first { $0.value != .empty }?.at ?? told.facts.end
+    for part in told.facts.writable where part.node == leader && part.stretch.from < asked {
+      #expect(min(done, part.stretch.to) - asked < .milliseconds(100))
+    }
+    expectTruth(told)
+  }
+
   @Test(arguments: 5...9)
   func `a leader that stalls on its disk until another is elected cannot commit meanwhile`(nodes: Int) throws {
     let told = try told(

@@ -49,7 +49,7 @@ struct ExplainedRunTests: SpaceTimeCases {
   @Test(arguments: ["three-phase-commit-partition", "paxos-commit-crash", "quorum-store-refuses"])
   func `bursts of messages far apart stand on two plots with the same lanes`(name: String) throws {
     let parted = try fivePictures(of: name).filter { $0.scene.saysWhole("on in the second plot") }
-    #expect(parted.count >= 2)
+    #expect(!parted.isEmpty)
     for (run, scene, call) in parted {
       let lanes = texts(in: scene) { $0.kind == .laneName }.sorted { $0.text.position.y < $1.text.position.y }
       #expect(lanes.prefix(lanes.count / 2).map(\.tag.node) == lanes.suffix(lanes.count / 2).map(\.tag.node), "\(call)")

@@ -69,7 +69,8 @@ import Timelines
       #expect(caption.subtitle.hasSuffix("left out."), "\(name)-swarm, seed \(seed): \(caption.subtitle)")
       for text in [caption.headline] + caption.callouts.map(\.text.plain) {
         // A cut is one of all nodes, and a client's command is quoted as it is.
-        let words = text.replacing(/\{[^}]*\}|One-way cut.*|transfer \w \w/, with: "").split {
+        let words = text.replacing(/\{[^}]*\}|One-way cut.*|^Nothing from .* reaches .*|transfer \w \w/, with: "").split
+        {
           !$0.isLetter && !$0.isNumber
         }
         let named = hidden.filter { node in words.dropFirst().contains { $0 == node } }

@@ -1,0 +1,5 @@
+protocol: gossip
+nodes: 25
+duration: 10s
+settings: {topology: grid, strategy: push-pull}
+figure: spread
