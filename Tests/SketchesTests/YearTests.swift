@@ -47,6 +47,12 @@ struct YearTests {
       ])
   }
 
+  @Test(arguments: [ObjectKind.bottle, .plant], EyeLevel.allCases)
+  func `nothing seems to stand in the shoe`(tall: ObjectKind, eye: EyeLevel) throws {
+    let prompt = try Prompt(StudySeed(parsing: "2027-06-11"), Prompt.Choices(objects: [tall, .shoe, .cup], eye: eye))
+    #expect(Silhouettes(try prompt.staging.composed().life).seenOfFoot(0) > 0)
+  }
+
   @Test func `focus and question name only what stands on the table`() throws {
     let parts: [String: [ObjectKind]] = ["rim of": [.cup], "corner": [.book, .box], "lid": [.box], "handle": [.jug]]
     for day in 0..<365 {

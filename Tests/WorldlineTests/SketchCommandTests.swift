@@ -56,7 +56,7 @@ struct SketchCommandTests {
     let outcome = try Program.run([
       "sketch", "--seed", "9", "--objects", "cup, plant,book", "--light", "back-right-high", "--eye", "standing",
     ])
-    for word in ["# Ink study: book, cup, small plant", "from behind, right, high", "**Eye level**: standing"] {
+    for word in ["# Ink study: book, cup, small plant", "from the back right, high", "**Eye level**: standing"] {
       #expect(outcome.output.contains(word), "\(outcome.output)")
     }
   }

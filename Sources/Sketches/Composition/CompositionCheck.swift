@@ -115,7 +115,13 @@ struct CompositionCheck {
 
   func outlines() -> [CompositionFault] {
     let shapes = Silhouettes(life)
-    return overlaps(shapes) + pairs(shapes) + crown()
+    return overlaps(shapes) + pairs(shapes) + crown() + standsInShoe(shapes)
+  }
+
+  /// What rises behind a shoe without showing its foot seems to stand in it.
+  private func standsInShoe(_ shapes: Silhouettes) -> [CompositionFault] {
+    guard life.flat.kind == .shoe, shapes.seenOfFoot(0) < 0.08 else { return [] }
+    return [CompositionFault(.footing, "the \(name(0)) seems to stand in the shoe")]
   }
 
   /// How many wishes are open that no rule demands: that the group fills 70 % of the frame's height, and even 77 %; that

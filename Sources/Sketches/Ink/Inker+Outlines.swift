@@ -77,7 +77,8 @@ extension Inker {
       }
       let low = 1 - (point.z - foot).clamped(0, 0.25) / 0.25
       let shadowed = lightness(point, light)
-      if outline == .onDarkSide, shadowed < 0.25 {
+      // Wide enough for the narrow foot of a cup in light from the front.
+      if outline == .onDarkSide, shadowed < 0.32 {
         finish(&self)
         continue
       }

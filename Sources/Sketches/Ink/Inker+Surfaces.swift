@@ -81,6 +81,9 @@ extension Inker {
     let hand = Pen(sway: 0.22, width: layer.width * pen)
     // A plane has one tone: chance would leave a few of its strokes standing alone, like edges that show through.
     let isEven = !layer.isPatchy && patch.normals.allSatisfy { $0.dot(patch.normals[0]) > 0.9999 }
+    // On an edge without a line, the shadow of a handle would look like a tear.
+    let shadesItself =
+      marks(of: object).outline != .onDarkSide || patch.name != view.life.objects[object].patches[0].name
     func girth(_ v: Double) -> Double { (patch.position(0, v) - patch.position(0.5, v)).length }
     let fullest = layer.direction == .along && patch.isClosed ? girth(widest(patch)) : 0
     for (number, line) in lines(patch, layer, &stream).enumerated() {
@@ -104,7 +107,7 @@ extension Inker {
           broken <= 0 && (narrowest == 0 || girth(v) > narrowest)
           && view.buffer.shows(point, surface: index, view.camera)
         if isOpen {
-          var tone = toner.tone(patch, object: object, u, v) + bias
+          var tone = toner.tone(patch, object: object, u, v, shadesItself: shadesItself) + bias
           if layer.isPatchy { tone += 0.34 * Self.field(point, seed: view.life.seed) - 0.06 + shake * 0.1 }
           isOpen = tone > threshold
         }

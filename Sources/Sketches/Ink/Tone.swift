@@ -13,11 +13,11 @@ struct Toner: Sendable {
     light = view.life.light.direction
   }
 
-  func tone(_ patch: Patch, object: Int, _ u: Double, _ v: Double) -> Double {
+  func tone(_ patch: Patch, object: Int, _ u: Double, _ v: Double, shadesItself: Bool = true) -> Double {
     let tone = formTone(patch, u, v)
     let point = patch.position(u, v)
     let isLit = -patch.normal(u, v, seenFrom: view.camera.position).dot(light) > 0.04
-    return isLit && view.shadows.isShaded(point, of: object) ? max(tone, Self.castTone) : tone
+    return isLit && view.shadows.isShaded(point, of: object, byItself: shadesItself) ? max(tone, Self.castTone) : tone
   }
 
   /// The tone that a surface has by itself, with nothing between it and the light.

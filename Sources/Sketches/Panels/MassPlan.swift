@@ -22,6 +22,8 @@ struct MassPlan: Sendable {
   /// Pairs of touching masses; -1 is the shadow.
   let neighbours: [(Int, Int)]
   private let shadow: Mask
+  /// By the surfaces of the view.
+  private let massOfSurface: [Int]
 
   init(_ view: View) {
     var names: [(object: Int, name: String)] = []
@@ -31,6 +33,7 @@ struct MassPlan: Sendable {
       names.append(name)
       return names.count - 1
     }
+    self.massOfSurface = massOfSurface
     let toShow = view.castOnTable
     shadow = toShow
     shadowOutlines = toShow.outlines(tolerance: 0.3)
@@ -50,6 +53,28 @@ struct MassPlan: Sendable {
     }
     neighbours = Self.neighbours(view, massOfSurface, toShow)
     assign()
+  }
+
+  /// The same masses in the order of how dark `ink` has made them, which a rule or a texture may have changed.
+  func graded(by ink: InkRaster, of view: View) -> MassPlan {
+    var sums = masses.map { _ in (ink: 0, count: 0) }
+    let scale = Double(view.width) / Double(ink.mask.width)
+    for y in 0..<ink.mask.height {
+      for x in 0..<ink.mask.width {
+        guard let surface = view.buffer.surface(Int((Double(x) + 0.5) * scale), Int((Double(y) + 0.5) * scale)) else {
+          continue
+        }
+        sums[massOfSurface[surface]].ink += Int(ink.mask[x, y])
+        sums[massOfSurface[surface]].count += 1
+      }
+    }
+    var plan = self
+    // Where half of a surface is ink it looks as dark as any.
+    for index in masses.indices {
+      plan.masses[index].tone = 2 * Double(sums[index].ink) / Double(255 * max(sums[index].count, 1))
+    }
+    plan.assign()
+    return plan
   }
 
   func isShadow(_ x: Int, _ y: Int) -> Bool { shadow[x, y] > 127 }

@@ -9,8 +9,9 @@ struct MassTones {
   /// Of wall and table; nil where they stay paper.
   private(set) var ground: Double?
 
-  init(_ study: Study, _ marks: Marks) {
-    let plan = study.masses
+  /// Without `ink`, of a sheet that has no finished drawing, by the light alone.
+  init(_ study: Study, _ marks: Marks, ink: FinishedInk? = nil) {
+    let plan = ink.map { study.masses.graded(by: $0.raster, of: study.view) } ?? study.masses
     (masses, shadow) = (plan.masses.map(\.lightness), plan.shadowLightness)
     if marks.drawsGaps {
       (masses, shadow, ground) = (masses.map { _ in Self.paper }, Self.dark, 84)

@@ -19,6 +19,7 @@ struct FinishedInk: Sendable {
 
   let width: Double
   let layer: InkLayer
+  let raster: InkRaster
   /// The part of the panel that is ink.
   let coverage: Double
   /// L* of the shade on objects and of the shadows on the table, as far as there are any.
@@ -66,7 +67,7 @@ struct FinishedInk: Sendable {
     self.width = width
     layer = inker.layer
     let raster = InkRaster(layer, width: width, height: width * Camera.aspect)
-    coverage = raster.coverage
+    (self.raster, coverage) = (raster, raster.coverage)
     let view = study.view
     let scale = Double(view.width)
     let cast = view.castOnTable.eroded().eroded()

@@ -23,9 +23,9 @@ extension Study {
 }
 
 extension Page {
-  /// Panel 1: masses on the thirds, with the light, in the tones that `marks` will give them.
-  mutating func masses(_ study: Study, by marks: Marks, in rect: Rect, labels: Bool = true) {
-    let tones = MassTones(study, marks)
+  /// Panel 1: masses on the thirds, with the light, in the tones that the finished `ink` gives them, if there is one.
+  mutating func masses(_ study: Study, of ink: FinishedInk?, in rect: Rect, labels: Bool = true) {
+    let tones = MassTones(study, ink == nil ? .free : Marks(study.prompt.limit), ink: ink)
     if let ground = tones.ground {
       fill(.polyline(rect.corners, closed: true), Palette.grey(ground), Tag(.decoration, style: "gaps"))
     }

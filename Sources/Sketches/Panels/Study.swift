@@ -50,8 +50,9 @@ struct Study: Sendable {
 
   /// Every rule that the still life, its lesson, its panels or its finished ink break.
   var faults: [CompositionFault] {
-    CompositionCheck(life).faults() + lesson.faults + masses.faults + ShadeShapes(view).faults
+    let ink = FinishedInk(self)
+    return CompositionCheck(life).faults() + lesson.faults + masses.faults + ShadeShapes(view).faults
       + LampMark(self).faults(life.light.side) + TablePlan(life, in: .panel(0, 0, width: 200)).faults
-      + FinishedInk(self).faults
+      + ink.faults + masses.graded(by: ink.raster, of: view).faults
   }
 }

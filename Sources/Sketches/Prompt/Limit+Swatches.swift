@@ -6,7 +6,7 @@ extension Limit {
     case (.upright, .round), (.oneWay, .round): "Straight strokes; where they end makes it round."
     case (.upright, .flat), (.oneWay, .flat): "Broken in the light, whole in the shade."
     case (.upright, .tall), (.oneWay, .tall): "To darken, set strokes between the first ones."
-    case (.threeValues, .round): "Paper in the light, one layer in the shade."
+    case (.threeValues, .round): "Paper in the light, one layer or two in the shade."
     case (.threeValues, .flat): "For each side: paper, one layer or two."
     case (.dots, .flat): "Dots alone, closer where it is darker."
     case (.sixty, .round): "Few strokes, long, and along the form."

@@ -10,7 +10,7 @@ extension ObjectKind {
     case .book: ("the front corner of the book", "Can one tell the cover of the book from its pages?")
     case .box: ("the front corner of the box", "Does the lid of the box stand out over its sides?")
     case .shoe: ("the curve of the shoe from heel to toe", "Would a foot fit into your shoe?")
-    case .cup: ("the rim of the cup", "Is the foot of the cup rounder than its rim, as it must be?")
+    case .cup: ("the rim of the cup", "Drawn right round, is the foot of the cup rounder than its rim?")
     case .apple: ("the hollow round the stalk of the apple", "What makes your apple an apple and not a ball?")
     }
   }

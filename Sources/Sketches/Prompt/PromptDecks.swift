@@ -35,8 +35,8 @@ enum PromptDecks {
     "focus",
     [
       "the turning edge, where light becomes shade", "where the nearest object meets the table",
-      "the ellipses: round at the ends, never pointed", "the air between the {tall} and the {round}",
-      "the surface of the {flat}", "the light that the table throws back", "the edge that gets lost in the dark",
+      "the ellipses: the nearer to eye level, the thinner", "the air between the {tall} and the {round}",
+      "the surface of the {flat}", "the light that the table throws back", "the edge that you could lose in the dark",
       "{tall part}", "{flat part}", "{round part}",
     ])
 

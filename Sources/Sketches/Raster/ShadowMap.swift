@@ -56,13 +56,13 @@ struct ShadowMap: Sendable {
     }
   }
 
-  /// Whether light on its way to `point` of `object` meets another object, or a part of the same one well before.
-  func isShaded(_ point: Vector3, of object: Int) -> Bool {
+  /// Whether light on its way to `point` of `object` meets another object, or `byItself` a part of the same one well before.
+  func isShaded(_ point: Vector3, of object: Int, byItself: Bool = true) -> Bool {
     let place = place(point)
     let (x, y) = (Int(place.x.rounded(.down)), Int(place.y.rounded(.down)))
     guard x >= 0, y >= 0, x < size, y < size else { return false }
     let distance = Float(point.dot(light))
-    for other in nearest.indices {
+    for other in nearest.indices where byItself || other != object {
       let slack: Float = other == object ? 0.11 : 0.03
       if nearest[other][y * size + x] < distance - slack { return true }
     }

@@ -22,7 +22,7 @@ public enum PlateSheet {
     let width = min(room.width, (room.height - 34) / 2 / Camera.aspect)
     let panel = Rect.panel(room.center.x - width / 2, room.minY, width: width)
     switch plate {
-    case .masses: page.masses(study, by: Marks(prompt.limit), in: panel)
+    case .masses: page.masses(study, of: FinishedInk(study), in: panel)
     case .construction: page.construction(study, in: panel, isFramed: true)
     case .shadows: page.shadows(study, in: panel)
     case .ink: page.ink(FinishedInk(study), in: panel)

@@ -46,7 +46,7 @@ public enum ResetCard {
       page.heading(index + 1, phase.name, "", at: Point(x, top))
       let rect = Rect.panel(x, top + 11, width: width)
       switch index {
-      case 0: page.masses(study, by: .free, in: rect, labels: false)
+      case 0: page.masses(study, of: nil, in: rect, labels: false)
       case 1: page.oneLine(study, in: rect)
       case 2: page.blackShadows(study, in: rect)
       default: page.oneTexture(study, in: rect)

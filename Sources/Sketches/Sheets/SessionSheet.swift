@@ -4,6 +4,7 @@ public import Scenes
 /// a value scale and three thumbnails. What needs more room to be read is on the plates: see ``PlateSheet``.
 public struct SessionSheet {
   private let study: Study
+  private let drawing: FinishedInk
   private let paper: Paper
   private var page: Page
   private let left = 26.0
@@ -15,6 +16,7 @@ public struct SessionSheet {
 
   private init(_ study: Study, _ paper: Paper, _ measurer: any TextMeasurer) {
     self.study = study
+    drawing = FinishedInk(study)
     self.paper = paper
     page = Page(measurer)
   }
@@ -82,7 +84,7 @@ public struct SessionSheet {
 
   private mutating func finished(in rect: Rect) {
     heading("After 25 minutes", "look at \(study.prompt.focus)", over: rect)
-    page.ink(FinishedInk(study), in: rect)
+    page.ink(drawing, in: rect)
   }
 
   /// A strip of each surface, with its name and what to do below it.
@@ -134,7 +136,7 @@ public struct SessionSheet {
     let width = rect.height / Camera.aspect
     let frames = (0..<4).map { Rect.panel(left + Double($0) * (rect.width - width) / 3, rect.minY, width: width) }
     heading("Thumbnail", "masses only", over: frames[0])
-    page.masses(study, by: Marks(study.prompt.limit), in: frames[0], labels: false)
+    page.masses(study, of: drawing, in: frames[0], labels: false)
     page.thirds(frames[0], Palette.blue.opacity(0.6), dash: [3, 2.5])
     heading("Your turn", "three of your own, \(Timing.thumbnails.seconds / 60) minutes in all", over: frames[1])
     for frame in frames.dropFirst() { page.emptyFrame(frame) }

@@ -31,8 +31,8 @@ public struct Light: Hashable, Sendable {
       switch self {
       case .left: "from the left"
       case .right: "from the right"
-      case .backLeft: "from behind, left"
-      case .backRight: "from behind, right"
+      case .backLeft: "from the back left"
+      case .backRight: "from the back right"
       case .frontLeft: "over your left shoulder"
       case .frontRight: "over your right shoulder"
       }
