@@ -33,7 +33,7 @@ extension Simulation {
     if hasLinks { travel(from: message.source, to: message.target, size: outgoing.payload.size, &passage) }
     var parcel = Parcel(payload: outgoing.payload, message: id, source: message.source, target: message.target)
     if let cause = passage.cause {
-      parcel.cause = cause
+      (parcel.cause, parcel.isOnDeadLink) = (cause, passage.isOnDeadLink && (cause == .loss || cause == .overflow))
       return enqueue(.drop, at: now + passage.delay, slot: parcels.insert(parcel))
     }
     if let holder = passage.holder { return held.append(HeldParcel(parcel: parcel, rule: holder)) }
@@ -85,11 +85,18 @@ extension Simulation {
       case .pass: return
       case .delay(let after): (passage.delay, passage.delayer) = (ruleStream.draw(from: after), index)
       case .hold: passage.holder = index
-      case .drop(let cause): passage.cause = cause
+      case .drop(let cause):
+        passage.cause = cause
+        if rule.losesAll, !rules[..<index].contains(where: { $0.sparesSome(like: message, sentAt: now) }) {
+          passage.isOnDeadLink = true
+        }
       case .duplicate: passage.isDuplicated = true
       }
     }
   }
+
+  @usableFromInline
+  mutating func deadLinkCode() -> LabelID { turn.timeline.intern(Timeline.deadLink) }
 
   @usableFromInline
   mutating func postCopy(_ parcel: inout Parcel<Program.Payload>, after original: Passage, lag: Elapsed) {
@@ -134,6 +141,8 @@ extension Simulation {
   @usableFromInline var target: NodeID
   /// Why it will not arrive; meaningful only for a pending drop.
   @usableFromInline var cause = DropCause.loss
+  /// Whether nothing else gets through on its way either.
+  @usableFromInline var isOnDeadLink = false
   /// There are two parcels with this message.
   @usableFromInline var isCopied = false
   /// It has reached its target, and waits there: no cut can stop it any more.

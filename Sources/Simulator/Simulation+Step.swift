@@ -11,7 +11,8 @@ extension Simulation {
     switch pending.kind {
     case .delivery: deliver(pending)
     case .drop:
-      turn.timeline.recordDrop(parcels[pending.slot].message, at: now, cause: parcels[pending.slot].cause)
+      let code = parcels[pending.slot].isOnDeadLink ? deadLinkCode() : .empty
+      turn.timeline.recordDrop(parcels[pending.slot].message, at: now, cause: parcels[pending.slot].cause, code: code)
       parcels.release(pending.slot)
     case .timer: expire(pending)
     case .start: start(pending)

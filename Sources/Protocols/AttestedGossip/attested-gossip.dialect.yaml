@@ -3,6 +3,7 @@ dialect: attested-gossip
 title: Attested gossip
 words:
   suspect: {one: convicts, many: convict, done: convicted}
+strip: none
 capabilities:
   accusation: true
 # What a node makes of what it hears.

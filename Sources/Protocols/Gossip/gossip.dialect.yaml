@@ -1,6 +1,7 @@
 # Gossip (Demers and others 1987): direct mail, push, pull, push-pull and rumor mongering.
 dialect: gossip
 title: Gossip
+strip: none
 capabilities:
   rumors: {tells: Push, asks: Pull, answers: Answer, mails: Mail}
 # Susceptible, infective, removed (Demers and others 1987, §1.4), in the words of that paper for rumors.

@@ -3,6 +3,7 @@ dialect: two-phase-commit
 title: Two-phase commit
 messages:
   inquiry: {deed: "asks the others how it has ended: it may not decide by itself"}
+strip: none
 capabilities:
   transaction: {asks: prepare, ready: prepared, refuses: refused, commits: commit, aborts: abort, good-end: commit}
 # A resource manager (figure 1); the transaction manager goes straight to an end.

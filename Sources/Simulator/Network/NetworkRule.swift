@@ -38,6 +38,12 @@ public struct NetworkRule: Hashable, Sendable {
     self.verdict = verdict
   }
 
+  /// Whether it loses whatever goes its way in its time, of any kind; or nineteen of twenty at least.
+  var losesAll: Bool {
+    [.drop(.loss), .drop(.overflow)].contains(verdict) && 20 * Int(chance.numerator) >= 19 * Int(chance.denominator)
+      && match == MessageMatch(from: match.source, to: match.target, sent: match.sent)
+  }
+
   /// Every message from `source` to `target` takes `latency`.
   public static func link(from source: String, to target: String, latency: ClosedRange<Elapsed>) -> NetworkRule {
     NetworkRule(MessageMatch(from: source, to: target), .deliver(after: latency))
@@ -95,6 +101,12 @@ public struct MessageMatch: Hashable, Sendable {
     self.rule = rule
     source = find(rule.match.source)
     target = find(rule.match.target)
+  }
+
+  /// Whether it lets messages of some kind through for good on the way of `message`, at `time`.
+  func sparesSome(like message: Message, sentAt time: Instant) -> Bool {
+    rule.verdict == .pass && rule.match.occurrence == nil && source ?? message.source == message.source
+      && target ?? message.target == message.target && rule.match.sent?.contains(time) ?? true
   }
 
   /// Whether `message`, sent at `time`, is one that this rule is about. Counts it if so.

@@ -6,6 +6,8 @@ public import Timelines
   @usableFromInline var delay: Elapsed
   /// Why it does not arrive; nil when it does.
   @usableFromInline var cause: DropCause?
+  /// Whether a rule has lost it that loses everything on its way.
+  @usableFromInline var isOnDeadLink = false
   @usableFromInline var isDuplicated: Bool
   /// The rule, by index, that has said how long it takes.
   @usableFromInline var delayer: Int?

@@ -69,4 +69,6 @@ extension Timeline {
 extension Timeline {
   /// The code of the `note` with which a leader gives up its `transfer`, and takes writes again.
   package static let abandonedTransfer = "transfer-abandoned"
+  /// The code of a `drop` in a direction that loses every message at the time, though no cut is there.
+  package static let deadLink = "dead-link"
 }
