@@ -411,6 +411,8 @@ struct CommitTracker {
   }
 
   private mutating func respond(_ event: Event, _ index: Int) {
+    // A node that wakes may turn a request away, and store the same words from its leader in the same instant.
+    if !event.succeeded { pending[Int(event.node.index)] = nil }
     guard let known = requestOfNumber[event.number], !requests[known].succeeded else { return }
     requests[known].answered = ClientRequest.Attempt(at: event.time, node: event.node)
     requests[known].succeeded = event.succeeded

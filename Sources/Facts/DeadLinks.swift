@@ -1,63 +1,99 @@
-import Timelines
+package import Timelines
 
-/// The directions between two nodes that lose all their messages for a time, though no cut is there: a rule of the network or a broken link
-/// may do that.
+/// The directions between two nodes that lose all their messages for a time, though no cut is there: the drops say so by their code.
 ///
-/// One is dead from the first of ten losses in a row until something arrives again. Only the later losses tell that of the first, so they
-/// are found before the pass.
-struct DeadLinks {
-  private struct Turn {
-    /// The place of the event after which it holds.
-    var index: Int
+/// One is dead from its first loss until something arrives again; after a long silence only until the next loss was due, since nothing tells when it
+/// was mended. That is known only later, so they are found before the pass.
+struct DeadLinks: Hashable, Sendable {
+  private struct Outage: Hashable, Sendable {
+    /// From where to where.
     var link: [NodeID]
-    var isDead: Bool
+    /// The places of the events with which it begins and ends.
+    var events: Range<Int>
+    var stretch: Stretch
   }
 
-  /// Where a fifth of all messages is lost at random, so many in a row are lost once in ten million.
-  private static let leastLosses = 10
-  /// The pairs of more would fill the memory.
-  private static let mostNodes = 1_000
+  /// Losses in a row.
+  private struct Streak {
+    var first: Int
+    var last: Int
+    var count = 0
+    var longestPause = Elapsed.zero
+  }
 
-  /// Those that are still to come, the next one last.
-  private var turns: [Turn] = []
+  /// In the order of their beginnings.
+  private var outages: [Outage] = []
+  /// By the place of an event: those that begin or end with it. Only looked up.
+  private var turns: [Int: [Outage]] = [:]
+  /// Those that are dead at this point of the pass.
   private var dead: Set<[NodeID]> = []
 
   /// None, at any time.
   init() {}
 
-  /// O(events + nodes²).
+  /// O(events).
   init(in timeline: Timeline) {
-    let nodes = timeline.nodes.count
-    guard case .simulated = timeline.header.source, nodes <= Self.mostNodes else { return }
-    var streaks = [(first: Int, count: Int)](repeating: (0, 0), count: nodes * nodes)
-    var open = 0
+    guard let code = timeline.label(of: Timeline.deadLink) else { return }
+    var streaks: [[NodeID]: Streak] = [:]
     for (index, event) in timeline.events.enumerated() {
-      let isLoss = event.kind == .drop && (event.cause == .loss || event.cause == .overflow)
-      guard isLoss || event.kind == .receive && open > 0 else { continue }
+      let isLoss = event.kind == .drop && timeline.code(ofEvent: index) == code
+      guard isLoss || event.kind == .receive && !streaks.isEmpty else { continue }
       let message = timeline.message(event.message)
-      let place = Int(message.source.index) * nodes + Int(message.target.index)
-      let (first, count) = streaks[place]
-      streaks[place] = isLoss ? (count == 0 ? index : first, count + 1) : (0, 0)
-      open += (isLoss ? 1 : 0) - (count > 0 ? 1 : 0)
-      if isLoss ? count + 1 == Self.leastLosses : count >= Self.leastLosses {
-        turns.append(Turn(index: isLoss ? first : index, link: [message.source, message.target], isDead: isLoss))
+      let link = [message.source, message.target]
+      if isLoss {
+        var streak = streaks[link] ?? Streak(first: index, last: index)
+        streak.longestPause = max(streak.longestPause, event.time - timeline.events[streak.last].time)
+        (streak.last, streak.count) = (index, streak.count + 1)
+        streaks[link] = streak
+      } else if let streak = streaks.removeValue(forKey: link) {
+        add(streak, on: link, before: index, in: timeline)
       }
     }
-    turns.sort { $0.index > $1.index }
+    for (link, streak) in streaks { add(streak, on: link, before: timeline.events.endIndex, in: timeline) }
+    outages.sort { $0.events.lowerBound < $1.events.lowerBound }
+    for outage in outages {
+      for index in [outage.events.lowerBound, outage.events.upperBound] { turns[index, default: []].append(outage) }
+    }
+  }
+
+  private mutating func add(_ streak: Streak, on link: [NodeID], before next: Int, in timeline: Timeline) {
+    func time(_ index: Int) -> Instant { timeline.events[index...].first?.time ?? timeline.header.end }
+    // Two losses may be of two short faults.
+    guard streak.count > 2, time(streak.last) - time(streak.first) >= LeaderStall.shortestWait else { return }
+    let due = time(streak.last) + streak.longestPause
+    let lastNews = timeline.events[streak.last...].prefix { $0.time <= due }.lastIndex {
+      [.send, .receive, .drop].contains($0.kind)
+    }
+    let end = time(next) <= due + streak.longestPause ? next : lastNews ?? streak.last
+    let stretch = Stretch(from: time(streak.first), to: time(end), isOpen: end == timeline.events.endIndex)
+    outages.append(Outage(link: link, events: streak.first..<end, stretch: stretch))
   }
 
   var isEmpty: Bool { dead.isEmpty }
 
   /// Takes the events in order; returns whether a link dies or revives with this one.
   mutating func advance(to index: Int) -> Bool {
-    guard let turn = turns.last, turn.index == index else { return false }
-    turns.removeLast()
-    if turn.isDead { dead.insert(turn.link) } else { dead.remove(turn.link) }
+    guard !turns.isEmpty, let changing = turns[index] else { return false }
+    for outage in changing {
+      if outage.events.lowerBound == index { dead.insert(outage.link) } else { dead.remove(outage.link) }
+    }
     return true
   }
 
-  /// Whether neither direction between them is dead.
+  /// Whether neither direction between them is dead at this point of the pass.
   func connects(_ one: NodeID, _ other: NodeID) -> Bool {
     dead.isEmpty || !dead.contains([one, other]) && !dead.contains([other, one])
+  }
+
+  /// O(their number).
+  func part(_ node: NodeID, from others: [NodeID], at time: Instant) -> Bool {
+    outages.contains { $0.link.contains(node) && $0.link.allSatisfy(others.contains) && $0.stretch.holds(at: time) }
+  }
+}
+
+extension RunFacts {
+  /// Whether all messages are lost between `node` and some other that no cut parts it from: ``reach(of:at:)`` then says too much.
+  package func hasDeadLink(_ node: NodeID, at time: Instant) -> Bool {
+    deadLinks.part(node, from: reach(of: node, at: time), at: time)
   }
 }

@@ -13,8 +13,13 @@ struct FaultTracker {
   private var settings: [NodeID: ClockSetting] = [:]
   /// Index in `cuts` by index in ``Timeline/partitions``.
   private var cutOfPartition: [Int: Int] = [:]
+  /// Those of a simulation are told by other facts.
+  private let tellsReasons: Bool
 
-  init(nodes: Int) { current = Array(repeating: nil, count: nodes) }
+  init(of timeline: Timeline) {
+    current = Array(repeating: nil, count: timeline.nodes.count)
+    tellsReasons = if case .simulated = timeline.header.source { false } else { true }
+  }
 
   mutating func absorbNodeFault(_ event: Event, leading term: Term?) {
     let node = Int(event.node.index)
@@ -41,6 +46,7 @@ struct FaultTracker {
       Outage(
         kind: kind, node: event.node, stretch: Stretch(from: event.time, to: event.time),
         provenance: event.provenance, ledTerm: term))
+    if tellsReasons, event.provenance == .logged { outages[outages.count - 1].reason = event.label }
     current[Int(event.node.index)] = outages.count - 1
   }
 

@@ -29,7 +29,7 @@ package struct LeaderStall: Hashable, Fact {
   }
 
   /// A common time between heartbeats: whoever stands during a shorter wait has most likely another reason.
-  private static let shortestWait = Elapsed.milliseconds(50)
+  static let shortestWait = Elapsed.milliseconds(50)
 
   /// In the order of their beginnings; with groups, of a node that leads any. O(events).
   static func all(in timeline: Timeline, _ dialect: Dialect) -> [LeaderStall] {

@@ -14,7 +14,7 @@ struct LeadershipTracker {
   private var recoveries: [Int: (at: Instant, staleFrom: Instant)] = [:]
   private var paused: [Bool]
   private var cuts = ActiveCuts()
-  private var links: DeadLinks
+  private(set) var links: DeadLinks
   /// When a leader could have committed but for dead links, in order.
   private var losses: [LeaderStall] = []
   /// What each node received last, and when: the reason for a step-down at that very instant.

@@ -88,3 +88,8 @@ extension Timeline {
     return promised
   }
 }
+
+extension Timeline {
+  /// Whether somebody has written down what nodes did, and no message: that none is told does not say that none was sent.
+  package var omitsMessages: Bool { header.source == .unknown && messages.isEmpty }
+}

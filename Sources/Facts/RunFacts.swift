@@ -106,6 +106,7 @@ public struct RunFacts: Hashable, Sendable {
   public var liars: [LiarCount] = []
   /// Who has done so before a window: it is no honest node for that.
   package var untoldLiars: Set<NodeID> = []
+  var deadLinks = DeadLinks()
   /// Where a liar told different nodes different things, in order of time; only a simulated run knows.
   public var equivocations: [Equivocation] = []
   /// Every accusation, true or not, in order of time.
@@ -276,6 +277,8 @@ public struct Outage: Hashable, Sendable {
   public var provenance: Provenance
   /// Whether it led at that moment, and in which term.
   public var ledTerm: Term?
+  /// Why, as a log or the author of the timeline says it; empty in a simulation, and where the outage is inferred.
+  package var reason = LabelID.empty
 
   /// An outage; `ledTerm` is nil for a node that did not lead.
   public init(kind: Kind, node: NodeID, stretch: Stretch, provenance: Provenance, ledTerm: Term? = nil) {

@@ -42,9 +42,9 @@ struct Trackers {
       quorums: dialect.quorums(.commit, of: timeline),
       needsMajority: dialect.capabilities.hasVotes,
       needsEstablishing: dialect.milestones.contains(where: \.establishes),
-      links: keepsLog && has(.drop) ? DeadLinks(in: timeline) : DeadLinks(), tolerance: timeline.tolerance)
+      links: keepsLog ? DeadLinks(in: timeline) : DeadLinks(), tolerance: timeline.tolerance)
     elections = ElectionTracker(timeline, dialect, types)
-    faults = FaultTracker(nodes: timeline.nodes.count)
+    faults = FaultTracker(of: timeline)
     silences = SilenceTracker(nodes: timeline.nodes.count)
     tally = MessageTally(timeline)
     if asked.contains(.spreads), has(.learn), dialect.learnsNews { learned = SpreadTracker(timeline) }
@@ -181,7 +181,7 @@ struct Trackers {
 
   mutating func finish(into facts: inout RunFacts) {
     (facts.leaderships, facts.writable) = leaders.finish(at: end)
-    facts.hasRoles = leaders.hasRoles
+    (facts.hasRoles, facts.deadLinks) = (leaders.hasRoles, leaders.links)
     facts.lostFollowers = leaders.lostFollowers.filter { $0.at >= begin }
     (facts.memberships, facts.ownMemberships) = (members.changes, members.own)
     facts.leaderStalls = (stalls.finish(at: end) + leaders.finishStalls(at: end)).sorted {
@@ -201,7 +201,7 @@ struct Trackers {
     (facts.elections, facts.preCandidacies) = elections.finish(leaderships: facts.leaderships)
     facts.findCandidatesWithoutVotes()
     // Logs leave out what is routine, heartbeats first.
-    if !facts.isImported { facts.longestSilence = silences.finish(at: end) }
+    if !facts.isImported, !facts.timeline.omitsMessages { facts.longestSilence = silences.finish(at: end) }
     facts.messages = tally.counts()
     facts.spreads = learned?.finish() ?? []
     facts.decisions = decisions?.finish() ?? []

@@ -355,6 +355,13 @@ package struct Wording {
     guard let first = sentence.first else { return sentence }
     return first.uppercased() + sentence.dropFirst()
   }
+
+  /// Somebody's remark with a full stop at its end, and a capital at its head unless a name stands there.
+  package func sentence(_ remark: String) -> String {
+    guard let last = remark.last else { return "" }
+    let isNamed = names.contains { remark.hasPrefix($0) && remark.dropFirst($0.count).first?.isLetter != true }
+    return (isNamed ? remark : Self.capitalised(remark)) + (".!?".contains(last) ? "" : ".")
+  }
 }
 
 /// Prose from pieces that are plain and strong in turn, the first one plain.

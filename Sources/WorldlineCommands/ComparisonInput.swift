@@ -254,7 +254,9 @@ struct RunName {
     let twins = all.filter { $0.scenario == nil && $0.text != text && $0.label == label }
     guard scenario == nil, !twins.isEmpty else { return label }
     let depth = parts.indices.first { depth in twins.allSatisfy { $0.parts.dropFirst(depth).first != parts[depth] } }
-    return depth.map { parts[$0] } ?? text
+    // Where other files lie in the same folders, a folder alone would name two.
+    let isOnly = all.allSatisfy { $0.scenario != nil || $0.label == label }
+    return depth.map { parts[$0] + (isOnly ? "" : "/" + label) } ?? text
   }
 
   /// Of its path, from the last to the first.

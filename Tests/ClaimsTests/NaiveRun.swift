@@ -72,7 +72,7 @@ final class NaiveRun {
     events = all.filter { $0.time <= last && !isGrouped($0) }
     grouped = all.filter { $0.time <= last && isGrouped($0) }
     leaderStalls = Self.leaderStalls(among: isSimulated ? all : [], end: wholeEnd)
-    deadLinks = Self.deadLinks(among: isSimulated ? all : [])
+    deadLinks = Self.deadLinks(among: all, until: wholeEnd)
     self.begin = begin
     end = min(last, wholeEnd)
     for event in events { read(event) }

@@ -87,6 +87,23 @@ struct ScenarioLessonTests {
       """)
   }
 
+  @Test(arguments: 0..<12 as Range<UInt64>)
+  func `a request that no leader has taken is given no entry of the log`(seed: UInt64) throws {
+    let run = try Scenario(
+      reading: """
+        protocol: raft
+        nodes: 7
+        duration: 5s
+        clients: [{name: a, asks: [get x], after: 150ms}, {name: b, asks: [get x], after: 200ms}]
+        events: [{at: 1s, pause: follower 1}, {at: 1s, pause: follower 2}, {at: 1.6s, crash: leader}, {at: 3.5s, resume: stopped}]
+        """, file: "s.yaml", name: "s"
+    ).run(seed: seed)
+    let facts = RunFacts(of: run, in: ProtocolCatalog.dialects)
+    for attempt in facts.requests.flatMap(\.attempts) where attempt.entry != nil {
+      #expect(facts.leaderships.contains { $0.node == attempt.node && $0.stretch.covers(attempt.at) })
+    }
+  }
+
   @Test(arguments: ["raft", "raft-service", "multi-paxos", "zab-ensemble"], 0..<8)
   func `where a leader is said to be able to commit, lost messages keep no command waiting`(system: String, seed: Int)
     throws

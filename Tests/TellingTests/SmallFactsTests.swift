@@ -95,6 +95,7 @@ struct SmallFactsTests {
   func `a silence ends when the follower falls`(fault: EventKind) {
     var teller = Teller(["A", "B"])
     teller.state(10, "A", .follower, 1)
+    teller.heartbeat(1, "B", "A", 20, 30, lost: .loss)
     teller.fault(70, "A", fault)
     teller.end = 500
     let silence = Silence(node: a, stretch: Stretch(from: .milliseconds(10), to: .milliseconds(70)))

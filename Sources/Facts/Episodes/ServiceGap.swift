@@ -59,6 +59,15 @@ extension RunFacts {
     }
   }
 
+  /// The longest gap, where two requests or more are given up in it though one leader reaches its quorum throughout: slow disks may do that.
+  /// Nil where the time after the last success is longer.
+  package var gapUnderAbleLeader: ServiceGap? {
+    guard leaderships.count == 1, unwritable.allSatisfy(\.isStartUp), let gap = longestServiceGap,
+      end - requests.compactMap(\.confirmed).filter({ $0 <= end }).reduce(begin, max) < gap.length
+    else { return nil }
+    return requests.count { $0.wait?.givenUp.map { gap.from < $0 && $0 <= gap.to } ?? false } > 1 ? gap : nil
+  }
+
   /// Of a whole run in which steady clients ask in vain for the last fifth at least, and give up twice or more; else nil. O(requests).
   package var lastService: LastService? {
     guard hasSteadyClients, Span(of: self).isWhole, let last = requests.compactMap(\.confirmed).max() else {

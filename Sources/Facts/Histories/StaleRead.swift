@@ -14,9 +14,10 @@ extension MissedWrite: Claimable {
 }
 
 extension RunFacts {
-  /// What clients did to each register, in the order in which these were first used; nothing where the dialect has none.
+  /// What clients did to each register, in the order in which these were first used; nothing where neither the dialect nor the timeline
+  /// tells of any.
   private var histories: [[ClientOperation]] {
-    guard dialect.capabilities.has(.registers) else { return [] }
+    guard dialect.capabilities.has(.registers) || !timeline.operations.isEmpty else { return [] }
     return Dictionary(grouping: operations.filter { $0.outcome != .failed }, by: \.key).values.sorted {
       $0[0].events[0] < $1[0].events[0]
     }
@@ -30,11 +31,20 @@ extension RunFacts {
   }
 
   /// An operation of the first register whose history no order explains.
-  package var unexplainedOperation: ClientOperation? {
+  package var unexplainedOperation: ClientOperation? { ordersByKey.unexplained }
+
+  /// The same, and whether an order is found for every register; neither where the search gives up.
+  package var ordersByKey: (unexplained: ClientOperation?, areAllFound: Bool) {
+    let histories = histories
+    var areAllFound = !histories.isEmpty
     for history in histories {
-      if case .impossible(let place, _) = Linearization(of: history) { return history[place] }
+      switch Linearization(of: history) {
+      case .impossible(let place, _): return (history[place], false)
+      case .found: break
+      case .undecided, .otherFunction: areAllFound = false
+      }
     }
-    return nil
+    return (nil, areAllFound)
   }
 
   /// Whether the dialect holds histories to be linearizable: where writes may stand beside each other, no order need explain them.

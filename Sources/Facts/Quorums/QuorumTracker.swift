@@ -226,12 +226,12 @@ struct QuorumTracker {
     }
   }
 
-  /// In a log that says of nobody that it was heard, who was cannot be told.
+  /// In a log that says of nobody that it was heard, and in a timeline without messages, who was cannot be told.
   private mutating func add(
     _ kind: Quorum.Kind, _ event: Event, _ term: Term, _ heard: Set<NodeID>, _ change: (inout Quorum) -> Void = { _ in }
   ) {
     if event.time < begin { return }
-    if isImported, heard.isEmpty, timeline.nodes.count > 1 {
+    if isImported || timeline.omitsMessages, heard.isEmpty, timeline.nodes.count > 1 {
       untold += 1
       return
     }

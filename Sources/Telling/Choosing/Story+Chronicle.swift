@@ -191,7 +191,7 @@ extension Story {
       if majority.isKnown { return lead.node == writer?.node }
       return leads.count == 1 && facts.timesWithQuorum(of: lead.node).contains(where: outlasts)
     }
-    guard let lead, facts.hasFixedVoters else { return remark }
+    guard let lead, facts.hasFixedVoters, !facts.hasDeadLink(lead.node, at: fault.from) else { return remark }
     return DoesNoHarm(
       fault: remark, leadership: lead, writer: majority.isKnown ? writer : nil,
       company: Company(of: lead.node, at: fault.from, in: facts), nodes: Count("nodes", facts.nodes.count))

@@ -184,7 +184,8 @@ extension Story {
       let hasFallen = facts.outages.contains {
         $0.node == counted.node && $0.isDown && counted.start <= $0.stretch.from && $0.stretch.from < at
       }
-      if hasFallen { return nil }
+      // Where no message is told at all, neither are the votes.
+      if hasFallen || facts.timeline.omitsMessages && facts.nodes.count > 1 { return nil }
       return Draft(
         NoMajority(election: election, majority: majority, place: place), at: at, node: counted.node,
         Weight.noMajority)

@@ -35,7 +35,8 @@ extension Story {
     let isKnown = cut.provenance == .logged || cut.isComplete(among: facts.nodes.count)
     // Who holds a lock needs the store, whomever else it reaches.
     guard !cut.oneWay, let leader = division.leader, division.partsLeader, facts.dialect.strip != nil, isKnown,
-      ledThroughout(leader, cut.stretch.begins), costsReach(cut, leader.node), !isOfLock
+      ledThroughout(leader, cut.stretch.begins), costsReach(cut, leader.node), !isOfLock,
+      !division.reachesMajority || !facts.hasDeadLink(leader.node, at: at)
     else {
       // Proposers come and go; only where one leads is it news that nobody does.
       let expectsLeader = facts.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false

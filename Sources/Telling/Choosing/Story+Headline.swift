@@ -204,6 +204,8 @@ extension Story {
 extension Story {
   /// An entry that a client asked for and that another took the place of.
   private func overwrittenEntry() -> (any Headline)? {
+    // Steady clients have a command under way whenever a leader falls: what they notice is the standstill.
+    if facts.hasSteadyClients, facts.cuts.isEmpty, facts.unwritable.contains(where: { !$0.isStartUp }) { return nil }
     let lost = episodes.overwrittenCommands()
     return lost.isEmpty ? nil : CommandsOverwritten(entries: lost)
   }

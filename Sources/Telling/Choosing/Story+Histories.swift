@@ -16,13 +16,17 @@ extension Story {
     if let split = writesApart() { return split }
     if let served = clientsServed() {
       guard !facts.faults.isEmpty, let gap = facts.longestServiceGap else { return served }
-      // A client that waits at one dead node, and is served by the next, has met no outage of the store.
-      let failed = served.fates.filter { fate in
-        fate.done == nil && fate.over.map { gap.from < $0 && fate.begun < gap.to } ?? false
-      }
-      return failed.isEmpty ? served : ServesNobody(gap: gap, failed: failed)
+      return servesNobody(in: gap) ?? served
     }
     return readMeetsWrite() ?? RequestsServed.of(facts)
+  }
+
+  /// Nil where no request is given up: a client that waits at one dead node, and is served by the next, has met no outage.
+  func servesNobody(in gap: ServiceGap) -> ServesNobody? {
+    let failed = episodes.commandFates().filter { fate in
+      fate.done == nil && fate.over.map { gap.from < $0 && fate.begun < gap.to } ?? false
+    }
+    return failed.isEmpty ? nil : ServesNobody(gap: gap, failed: failed)
   }
 
   /// The first two writes of one key that begin and are acknowledged on different sides of a cut, by different nodes. O(cuts × events).

@@ -100,7 +100,8 @@ extension Story {
   /// That its leader could commit all the time is no good news where no client is served.
   private func leadWithoutService() -> (any Headline)? {
     guard facts.leaderships.count == 1, facts.unwritable.allSatisfy(\.isStartUp) else { return nil }
-    return facts.lastService.map { ServesNoMore(leadership: facts.leaderships[0], last: $0) }
+    if let last = facts.lastService { return ServesNoMore(leadership: facts.leaderships[0], last: last) }
+    return facts.gapUnderAbleLeader.flatMap(servesNobody)
   }
 
   /// Nodes that came back from behind a cut, had only asked whether they could win, and left the leader where it was.

@@ -34,6 +34,10 @@ extension Story {
     switch draft.sentence {
     // A heal that is inferred, or leaves another cut, takes more words than a line has.
     case let heal as Healed where !heal.isComplete(in: words): return nil
+    // The end of a cut is no more news than its beginning.
+    case is Healed, is HealTogether:
+      let isSeen = facts.cuts.contains { $0.stretch.to == draft.at && !$0.stretch.isEarlier }
+      return isSeen && facts.shown != nil ? nil : RemarkHeads(remark: draft.sentence)
     case let lost as MessageLost where [.down, .partition].contains(lost.loss.cause): return nil
     case let down as GoesDown:
       let all = facts.outages.filter { $0.stretch.from == draft.at }

@@ -183,6 +183,10 @@ public struct ComparedNumber: Sendable {
       $0.leaderless.max { $0.length < $1.length }.map { $0.isStartUp && !$0.isOpen } == true
     }
     let isStuck = facts.contains { $0.leaderless.last?.isOpen == true }
+    // The start of a simulation counts as a time without a leader, that of a real cluster does not.
+    if facts.contains(where: \.isImported), facts.contains(where: { !$0.isImported && $0.zero == .zero }) {
+      return vacancies + ["time-without-writes"] + (hasHeadStart ? ["time-to-first-leader"] : [])
+    }
     return (hasHeadStart ? ["time-to-first-leader"] : [])
       + (flattersStale || hasHeadStart ? ["time-without-leader", "time-to-stable-leader"] : [])
       + (flattersStale || hasHeadStart && isLongestCold && !isStuck ? ["longest-without-leader"] : [])

@@ -230,7 +230,7 @@ public struct ComparedRuns: Sendable {
 
   /// Where a run first differs from the first one, on the shared axis; nil where it does not, or that goes without saying.
   public func divergence(of index: Int) -> Elapsed? {
-    isUnlikeFromStart(index) || beginsWithOtherNodes(index) ? nil : comparison.divergences[index]?.at
+    isUnlikeFromStart(index) || goesWithoutSaying(index) ? nil : comparison.divergences[index]?.at
   }
 
   /// Of another system it is no news that it begins otherwise; nor where each of many departs from the first. The logs of two
@@ -241,9 +241,15 @@ public struct ComparedRuns: Sendable {
       || facts[index].header.system != facts[0].header.system && comparison.divergences[index]?.at == .zero
   }
 
-  /// That a larger cluster differs from the start is true, and not worth a line of the sheet.
-  private func beginsWithOtherNodes(_ index: Int) -> Bool {
-    facts[index].nodes.count != facts[0].nodes.count && comparison.divergences[index]?.at == .zero
+  /// That a larger cluster differs from the start, and one with another heartbeat at a heartbeat, is true, and not worth a line of the sheet.
+  private func goesWithoutSaying(_ index: Int) -> Bool {
+    guard let divergence = comparison.divergences[index] else { return false }
+    if facts[index].nodes.count != facts[0].nodes.count, divergence.at == .zero { return true }
+    let paces = [0, index].map { facts[$0].header.settings.first { $0.key == "heartbeat" } }
+    guard paces[0] != paces[1], case let first = difference(divergence, of: index),
+      let event = first.isFirstHere ? first.here : first.there
+    else { return false }
+    return event.kind == .send && event.message?.messageClass == .append
   }
 
   private func courseSentence(_ index: Int) -> (any CourseSentence)? {
@@ -269,7 +275,7 @@ public struct ComparedRuns: Sendable {
 
   /// What is said of a run as a whole; empty for the first.
   public func remark(on index: Int) -> String {
-    if beginsWithOtherNodes(index) { return "" }
+    if goesWithoutSaying(index) { return "" }
     // A long label would bury the sentence.
     let first = names[0].count > 30 || names[0].contains(",") ? "the first run" : names[0]
     return courseSentence(index)?.told(in: stories[index].words, besides: stories[0].words, called: first) ?? ""

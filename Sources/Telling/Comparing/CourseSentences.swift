@@ -28,6 +28,9 @@ struct FirstDifference: CourseSentence {
     switch (here?.told(in: words), there?.told(in: others)) {
     case (let here?, let there?) where here != there && here == there.replacing(" sends ", with: " sends a falsified "):
       return "\(at): \(here); \(label): an honest one"
+    // That it arrives in the other run needs no words.
+    case (let words?, _) where here?.kind == .drop && there?.kind == .receive && isOfOneMessage:
+      return "\(at): \(words)"
     case (let here?, let there?) where here == there: return "\(at): \(here), in another way than in \(label)"
     case (let here?, let there?) where isFirstHere && isFirstThere: return "\(at): \(here); \(label): \(there)"
     case (let here?, _) where isFirstHere:
@@ -37,6 +40,11 @@ struct FirstDifference: CourseSentence {
         "\(at): in the first run \(there), \(unlike) in this one"
     default: return at
     }
+  }
+
+  private var isOfOneMessage: Bool {
+    isFirstHere && isFirstThere && here?.message?.source == there?.message?.source
+      && here?.message?.target == there?.message?.target && here?.message?.messageClass == there?.message?.messageClass
   }
 }
 

@@ -12,6 +12,7 @@ package struct OperationsTelling {
   private let stale: Set<Int>
   /// Among several keys without a stale read: one of the operations that no order of its own key explains.
   package let unexplained: ClientOperation?
+  private let hasOrderForEveryKey: Bool
   /// Whether less than the whole run is drawn.
   private let isPart: Bool
   /// Why the system promises no one order; nil where it does.
@@ -28,8 +29,9 @@ package struct OperationsTelling {
     hasSeveralKeys = Set(facts.operations.map(\.key)).count > 1
     let missed = if case .otherFunction = linearization, hasSeveralKeys { facts.staleReads } else { [MissedWrite]() }
     stale = Set(missed.map(\.read.number)).intersection(operations.map(\.number))
-    let obstacle = hasSeveralKeys && stale.isEmpty ? facts.unexplainedOperation : nil
-    unexplained = operations.first { $0.number == obstacle?.number }
+    let orders = hasSeveralKeys && stale.isEmpty ? facts.ordersByKey : nil
+    unexplained = operations.first { $0.number == orders?.unexplained?.number }
+    hasOrderForEveryKey = orders?.areAllFound ?? false
   }
 
   /// "read 3", "cas 1 0"; among several keys "read x: 3".
@@ -56,6 +58,7 @@ package struct OperationsTelling {
         ? "Nothing was done"
         : order.count == 1 ? "One operation, and nothing to disagree with" : "One order explains all that clients saw"
     case .impossible(let place, _): verdict(on: operations[place])
+    case .otherFunction where hasOrderForEveryKey: "For each key, one order explains all that clients saw"
     case .undecided, .otherFunction:
       unexplained.map(verdict)
         ?? Wording.capitalised(stale.isEmpty ? count : "\(Wording.count(stale.count, "stale read")) among \(count)")

@@ -156,7 +156,7 @@ public struct IncidentPage {
       facts.isImported && !facts.requests.isEmpty
       ? ["How many requests failed in all: only those are counted that a node has logged."] : []
     return missing + untold + unproven + unlogged
-      + facts.header.remarks.map { Wording.capitalised(Self.escaped(Wording.tame($0, limit: 200))) + "." }
+      + facts.header.remarks.map { Self.escaped(words.sentence(Wording.tame($0, limit: 200))) }
       + [clocks(of: facts.nodeIDs.filter { !silent.contains($0) })].compactMap { $0 }
   }
 

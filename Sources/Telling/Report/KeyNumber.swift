@@ -51,7 +51,10 @@ extension RunFacts {
       return unprovenEnd > .zero ? "up to \(unprovenEnd)" : isImported && end < header.end ? "none seen" : "0 s"
     }
     var numbers: [KeyNumber] = []
-    if dialect.strip?.asks == .writer, isComplete {
+    if let gap = gapUnderAbleLeader {
+      // That writes could commit all the time is of no use to those who wait.
+      numbers.append(KeyNumber("\(gap.length)", "the longest in which no request succeeded"))
+    } else if dialect.strip?.asks == .writer, isComplete {
       let standstills = counted(unwritable)
       numbers.append(
         KeyNumber(
@@ -128,7 +131,8 @@ extension RunFacts {
       let won = Set(leaderships.map(\.term))
       let lost = elections.count { ($0.outcome == .split || $0.outcome == .failed) && !won.contains($0.term) }
       // A lead that no line tells how it was won was won in an election, too.
-      let begun = Set(leaderships.filter { !$0.stretch.isEarlier && $0.stretch.from != prelude }.map(\.term))
+      let begun = Set(
+        leaderships.filter { !$0.stretch.isEarlier && ![prelude, .zero].contains($0.stretch.from) }.map(\.term))
       let unseen = begun.subtracting(self.elections.map(\.term)).count { $0.isKnown }
       // Counted with the others, one that goes on would seem to be won.
       let open = elections.count { $0.outcome == .open && !won.contains($0.term) }

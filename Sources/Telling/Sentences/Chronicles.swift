@@ -96,7 +96,7 @@ struct IsSucceeded: Remark {
   func told(in words: Wording) -> Prose {
     guard let next = fall.next else { return say("") }
     return say(
-      "", "\(words.name(fall.outage.node)) \(words.falls(fall.outage))",
+      "", words.fall(withReason: fall.outage),
       " as \(words.leader.one)\(words.era("of", fall.term)); \(words.price(of: fall, until: next)) ",
       words.leads(next), ".")
   }
@@ -109,7 +109,7 @@ struct OutagePasses: Remark {
   func told(in words: Wording) -> Prose {
     let back = "\(outage.kind == .pause ? "wakes" : "is back") after \(Wording.length(of: outage.stretch))"
     let end = outage.stretch.isOpen ? "is still \(outage.kind == .pause ? "paused" : "down") at the end" : back
-    return say("", "\(words.name(outage.node)) \(words.falls(outage))", ", and \(end).")
+    return say("", words.fall(withReason: outage), ", and \(end).")
   }
 }
 
@@ -137,7 +137,7 @@ struct OutageStopsWrites: Remark {
   let vacancy: Vacancy
 
   func told(in words: Wording) -> Prose {
-    say("", "\(words.name(outage.node)) \(words.falls(outage))", ". ", words.told([vacancy]), ".")
+    say("", words.fall(withReason: outage), ". ", words.told([vacancy]), ".")
   }
 }
 
@@ -154,7 +154,7 @@ struct TakesMajority: Remark {
     guard let fall = (fault as? IsSucceeded)?.fall, let next = fall.next else {
       return fault.told(in: words) + say(" ", "No node reaches a \(words.majority)", length + ".")
     }
-    let falls = "\(words.name(fall.outage.node)) \(words.falls(fall.outage))"
+    let falls = words.fall(withReason: fall.outage)
     return say(
       "", falls, " as \(words.leader.one)\(words.era("of", fall.term)), and ", "no node reaches a \(words.majority)",
       length + ". Later ", words.leads(next), ".")

@@ -46,7 +46,7 @@ struct DecisionsDiffer: TableSentence {
     }
     guard told.count == 2 else {
       let grouped = by.grouped(told, decisions.labels)
-      let namesAll = decisions.labels.allSatisfy { grouped[0].contains($0) }
+      let namesAll = decisions.labels.allSatisfy { grouped[0].lowercased().contains($0.lowercased()) }
       return namesAll ? grouped : oddOne(told) + grouped
     }
     let pair = isChange ? "\(told[1]) instead of \(told[0])" : "\(told[0]) against \(told[1])"
@@ -58,7 +58,7 @@ struct DecisionsDiffer: TableSentence {
     guard !isChange, Set(told).count == 2, !decisions.values.contains(where: \.isEmpty),
       let odd = told.firstIndex(where: { one in told.count { $0 == one } == 1 })
     else { return [] }
-    return ["\(decisions.labels[odd]) decides \(told[odd]), the others \(told[odd == 0 ? 1 : 0])"]
+    return [by.opened("\(decisions.labels[odd]) decides \(told[odd]), the others \(told[odd == 0 ? 1 : 0])")]
   }
 }
 
@@ -82,19 +82,28 @@ struct ConvictionsDiffer: TableSentence {
 }
 
 extension ComparedBy {
+  /// A headline that begins with a label; the name of a file or of a scenario keeps its spelling, as does a label like "eu-west".
+  fileprivate func opened(_ headline: String) -> String {
+    switch self {
+    case .seeds, .values, .settings:
+      headline.drop(while: \.isLetter).first == " " ? Wording.capitalised(headline) : headline
+    default: headline
+    }
+  }
+
   /// What runs came to, each thing once: "no loss and 5 % loss: “commit”; 30 % loss: “abort”", and where that is too long
   /// "Five seeds: “commit” in four, “abort” in one".
   fileprivate func grouped(_ outcomes: [String], _ labels: [String]) -> [String] {
     let groups = outcomes.indices.filter { outcomes.firstIndex(of: outcomes[$0]) == $0 }.map { first in
       (outcome: outcomes[first], labels: zip(labels, outcomes).filter { $1 == outcomes[first] }.map(\.0))
     }
-    let named = groups.map { "\(Wording.join($0.labels)): \($0.outcome)" }.joined(separator: "; ")
+    let named = opened(groups.map { "\(Wording.join($0.labels)): \($0.outcome)" }.joined(separator: "; "))
     let counted = groups.map { "\($0.outcome) in \(Wording.word($0.labels.count))" }.joined(separator: ", ")
     if named.count <= 64 { return [named] }
     if outcomes.count == 2 { return ["\(opening): \(outcomes[0]) in the first, \(outcomes[1]) in the second"] }
     if groups.count == 2, let odd = groups.firstIndex(where: { $0.labels.count == 1 }), labels.count > 2 {
       let one = "\(groups[odd].labels[0]): \(groups[odd].outcome); the others: \(groups[1 - odd].outcome)"
-      if one.count <= 64 { return [one] }
+      if one.count <= 64 { return [opened(one)] }
     }
     return [
       groups.count <= 3 ? "\(opening): \(counted)" : "\(opening): \(Wording.word(groups.count)) different outcomes"
@@ -208,14 +217,13 @@ struct NumberRanges: TableSentence {
     let whose = known.count == number.values.count ? by.opening : Wording.capitalised(share)
     let range = "\(whose): \(low == 0 ? "up" : number.told(low)) to \(number.brief(high))"
     // One run against all others.
-    if hasNames, known.count == number.values.count, known.count > 3 || known.count(where: { $0 == 0 }) == 2,
+    if hasNames, known.count == number.values.count, known.count > 3 || known.count(where: { $0 == low }) == 2,
       Set(known).count == 2,
       let odd = [high, low].first(where: { value in known.count { $0 == value } == 1 }), let name = names(with: odd)
     {
       let usual = odd == high ? low : high
-      return [
-        "\(name): \(number.brief(odd)); the others: \(usual == 0 ? "none" : "\(number.told(usual)) each")", range,
-      ]
+      let others = usual == 0 ? "none" : "\(number.told(usual)) each"
+      return [by.opened("\(name): \(number.brief(odd)); the others: \(others)"), range]
     }
     guard hasNames, known.count == number.values.count, let least = names(with: low), let most = names(with: high)
     else {

@@ -189,13 +189,13 @@ struct GoesDown: Remark {
       return say("", "\(name) is down", fate.isEmpty ? " from the start." : " throughout.")
     case (.crash, .logged), (.stop, _):
       return say(
-        "", "\(name) \(words.falls(outage))",
+        "", words.fall(withReason: outage),
         "\(led)\(fullDisk == nil ? "" : ": its disk is full").\(tellsFate ? fate : "")")
     case (.crash, _):
       if outage.stretch.isLater { return say("", "\(name) \(words.falls(outage))", "\(led).") }
       let after = outage.stretch.isOpen ? ": its log says no more" : ""
       return say("", "\(name) falls silent", "\(led)\(after).")
-    case (.pause, _): return say("", "\(name) \(words.falls(outage))", "\(led).")
+    case (.pause, _): return say("", words.fall(withReason: outage), "\(led).")
     }
   }
 }

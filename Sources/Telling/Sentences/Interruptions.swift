@@ -79,7 +79,10 @@ struct TotalCost: CostHeadline {
     // "No primary with a majority twice" would be read as one who has had it twice.
     let plain = interruptions[0].lack == .ableLeader ? "\(often) \(lack), \(total)" : "\(lack) \(often), \(total)"
     let faults = Wording.counts(of: outages, cuts: cuts.count).joined(separator: ", ")
-    let amid = faults.isEmpty ? [] : ["\(faults); \(plain)", "\(faults); \(lack) \(total)"]
+    // They are not what has stopped writes before them.
+    let first = (outages.map(\.stretch.from) + cuts.map(\.stretch.from)).min() ?? .never
+    let earlier = interruptions.map(\.stretch).reduce(Elapsed.zero) { $1.to <= first ? $0 + $1.length : $0 - $1.length }
+    let amid = faults.isEmpty || earlier > .zero ? [] : ["\(faults); \(plain)", "\(faults); \(lack) \(total)"]
     let falls = fallsOfLeaders(in: words).map { "\($0); \(lack) \(total)" }
     // It may begin with a name.
     let causes = words.causes(interruptions.map(\.trigger)).map { "\($0) \(lack) \(total)" }
@@ -417,6 +420,15 @@ extension Wording {
     let stretches = overlaps.map(\.stretch)
     if !isOfLogs || overlaps.allSatisfy({ $0.terms.allSatisfy(\.isKnown) }) { return Self.length(inAll: stretches) }
     return "at least \(stretches.reduce(Elapsed.zero) { $0 + $1.lengths.lowerBound })"
+  }
+
+  /// "A crashes (OOM killed)", where the timeline gives a reason.
+  func fall(withReason outage: Outage) -> String {
+    let reason = outage.reason == .empty ? "" : text(outage.reason, limit: 60).trimmingPrefix("stopped: ")
+    // Importers fill in the action where nobody gives a reason.
+    let isNews =
+      !reason.allSatisfy(\.isWhitespace) && !["kill", "crash", "pause", "exited", "stopped"].contains(reason)
+    return "\(name(outage.node)) \(falls(outage))\(isNews ? " (\(reason))" : "")"
   }
 
   /// "A crashes", "A and B fall silent", of outages of one kind.

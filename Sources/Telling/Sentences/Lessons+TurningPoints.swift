@@ -108,7 +108,10 @@ struct RemarkHeads: Headline {
     let core = spans.firstIndex(where: \.isStrong) ?? 0
     let (before, after) = (spans[..<core].map(\.text).joined(), spans.dropFirst(core + 1).map(\.text).joined())
     // "The cut." only announces what follows.
-    if remark is NetworkCut || remark is LeaderCut { return [String(after.dropFirst().dropLast())] }
+    if remark is NetworkCut || remark is LeaderCut {
+      let rest = String(after.dropFirst().dropLast())
+      return rest.hasPrefix("{") ? ["The network is cut: \(rest)", "The network is cut"] : [rest]
+    }
     let clause = (before.hasSuffix(". ") ? "" : before) + spans.dropFirst(core).prefix(1).map(\.text).joined()
     let whole = String((clause + after).dropLast())
     return after.hasPrefix(".") ? [clause] : after.hasPrefix(": ") ? [whole, clause] : [whole]

@@ -146,7 +146,7 @@ struct LiarAccused: Headline {
     let counted = Wording.count(nodes.count, sparesLiars ? "honest node" : "node")
     let who = nodes.count == 2 ? "both" : nodes.count > 3 ? counted : words.list(nodes)
     let verb = words.accuse.form(nodes.count)
-    let within = start.map { " within \(conviction.at - $0)" } ?? ""
+    let within = start.flatMap { $0 <= conviction.at ? " within \(conviction.at - $0)" : nil } ?? ""
     let tally = tales.map { ["\(words.told($0)); \(who) \(verb) it\(within)"] } ?? []
     let name = words.name(conviction.suspect)
     return tally + [

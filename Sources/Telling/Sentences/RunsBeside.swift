@@ -197,3 +197,11 @@ struct RunsWithoutValue: TableSentence {
     return [parts.joined(separator: "; ")]
   }
 }
+
+extension Wording {
+  /// Of the numbers for which a sheet has no room, the most telling first; those that would make a second line are counted.
+  package static func alsoDifferent(_ names: [String]) -> String {
+    let named = names.prefix(names.count > 5 ? 4 : 5).joined(separator: ", ")
+    return "Also different: \(named)\(names.count > 5 ? " and \(count(names.count - 4, "more number"))" : "")."
+  }
+}

@@ -29,6 +29,12 @@ struct SpreadRemarks: Sentence {
   private var coverageRemark: Prose? {
     guard nodeCount > 1 else { return nil }
     guard let half = spread.spread.half, half > spread.spread.stretch.from else {
+      // How many are left out has a remark of its own.
+      if spread.spread.half == nil, spread.isFinal, spread.seenUntil == nil, spread.misled.isEmpty, spread.reached > 1,
+        let round = spread.spread.round(of: spread.spread.stretch.to)
+      {
+        return say("", "The news gets no farther after round \(round)", ".")
+      }
       if spread.spread.half == nil, spread.reached > 0 {
         let share = Wording.capitalised("\(Wording.word(spread.reached)) of \(Wording.word(nodeCount)) nodes")
         return say("", "\(share) \(spread.reached == 1 ? "knows" : "know")", ", fewer than half.")
