@@ -6,7 +6,7 @@ import Timelines
 
 extension ComparisonData {
   /// By so much what is left has to be shorter than an untorn axis.
-  private static let leastGain: Int64 = 5
+  private static let leastGain: Int64 = 4
 
   /// The same with ``tears``, where the incidents of its runs would else be a blot. O(events log events).
   ///

@@ -16,6 +16,8 @@ enum ComparisonMetrics {
   static let numberLeading = 16.0
   static let remarkSize = 12.0
   /// Lines of remarks hold 75 letters at most.
+  /// So many times as long as its runs an axis may become for the words behind them.
+  static let mostForWords = 1.25
   static let remarkWidth = 400.0
   static let remarkLeading = 15.0
   /// Above the first lane and below the last one of a row.

@@ -51,8 +51,8 @@ struct NumbersTable {
       rest = rest.dropFirst(block.count)
       y = draw([first] + block, from: y, on: &canvas) + (rest.isEmpty ? 0 : 10)
     }
-    let others = data.numbers.dropFirst(numbers.count).map(\.name).joined(separator: ", ")
-    return (others.isEmpty ? y : page.drawSmallPrint("Also different: \(others).", from: y, on: &canvas)) + 2
+    let others = data.numbers.dropFirst(numbers.count).map(\.name)
+    return (others.isEmpty ? y : page.drawSmallPrint(Wording.alsoDifferent(others), from: y, on: &canvas)) + 2
   }
 
   /// A column for each run; nil where they are too many, or their labels too long.

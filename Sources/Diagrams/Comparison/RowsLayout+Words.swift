@@ -173,7 +173,7 @@ extension RowsLayout {
     }
     sentences.append(wordsOnTears)
     if let names = column?.leftOut, !names.isEmpty {
-      sentences.append("Also different: \(names.joined(separator: ", ")).")
+      sentences.append(Wording.alsoDifferent(names))
     }
     return sentences.filter { !$0.isEmpty }.joined(separator: " ")
   }

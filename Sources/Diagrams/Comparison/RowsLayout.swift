@@ -73,14 +73,16 @@ struct RowsLayout {
       return sheet.axis(from: start, to: end)
     }
     let reach = high
+    // A run that goes on beyond the axis makes use of any room.
+    let isFilled = sheet.data.rows.contains { $0.end.microseconds > reach }
     for row in sheet.data.rows where row.end.microseconds <= reach {
       guard let outcome = row.outcome else { continue }
       let words = canvas.width(outcome.words, size: Metrics.remarkSize) + 12
       let room = end - start - words
+      let needed = Double(row.end.microseconds - low) * (end - start) / room
       // Words that would press the runs together go below their row instead.
-      guard words < (end - start) / 2 else { continue }
-      let last = min(row.end.microseconds, reach)
-      high = max(high, low + Int64((Double(last - low) * (end - start) / room).rounded(.up)))
+      guard words < (end - start) / 2, isFilled || needed < Double(reach - low) * Metrics.mostForWords else { continue }
+      high = max(high, low + Int64(needed.rounded(.up)))
     }
     low = min(low, high - 1)
     return SharedAxis(low: low, high: high, start: start, end: end)
@@ -176,11 +178,17 @@ struct RowsLayout {
   /// Cuts that walls cannot show, with the words who does not reach whom; returns the y below.
   private mutating func drawCutRow(of index: Int, from top: Double) -> Double {
     let (row, nodes) = (data.rows[index], nodes(of: index))
-    guard !row.facts.cuts.isEmpty, CompactRun.walledLanes(row, nodes).isEmpty else { return top }
+    guard !row.facts.cuts.isEmpty, walledLanes(of: index).isEmpty else { return top }
     let run = CompactRun(row, .right, axis, nodes: nodes, positions: nodes.map { _ in 0 }, gap: 0, firstMessage: 0)
     guard let story = run.story, let time = run.time else { return top }
     let cuts = CutRow(story: story, order: [], time: time)
     return cuts.isEmpty ? top : cuts.draw(from: top + 8, isUnderStrip: false, on: &canvas) - LeaderStrip.air - 4
+  }
+
+  /// None where the cuts of any row need a row of their own: a cut has one look on a sheet.
+  private func walledLanes(of index: Int) -> Set<Int> {
+    let all = data.rows.indices.map { CompactRun.walledLanes(data.rows[$0], nodes(of: $0)) }
+    return zip(data.rows, all).contains { !$0.facts.cuts.isEmpty && $1.isEmpty } ? [] : all[index]
   }
 
   /// In the order of the sheet where rows are held against each other or have walls, and else in their own.
@@ -198,7 +206,7 @@ struct RowsLayout {
   private mutating func drawLanes(of index: Int, first: Double) -> CompactRun {
     let (row, nodes) = (data.rows[index], nodes(of: index))
     let gap = Metrics.laneGap(nodes.count, rows: data.rows.count)
-    let walled = CompactRun.walledLanes(row, nodes)
+    let walled = walledLanes(of: index)
     let positions = nodes.indices.map { lane in
       first + gap * Double(lane) + CompactRun.wallRoom * Double(walled.count { $0 < lane })
     }

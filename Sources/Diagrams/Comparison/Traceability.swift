@@ -21,12 +21,23 @@ struct Traceability {
   init(_ arrows: [Arrow], of story: DrawnRun, _ effects: Effects, advance: Double) {
     (self.story, self.effects) = (story, effects)
     isUpright = advance < (story.nodes.count < Self.manyNodes ? Self.leastAdvance.few : Self.leastAdvance.many)
-    var asked: [[NodeID]: Int] = [:]
+    var asked: [[NodeID]: Arrow] = [:]
+    // By the term that is asked for: an answer to a pre-vote has the one before.
+    var votes: [Term: [(yes: Arrow, request: Arrow?)]] = [:]
     for arrow in arrows {
-      if arrow.messageClass == .ask, !arrow.isLost { asked[[arrow.source, arrow.target]] = arrow.message }
+      if arrow.messageClass == .ask, !arrow.isLost { asked[[arrow.source, arrow.target]] = arrow }
       guard arrow.messageClass == .yes, !isLate(arrow) else { continue }
-      counted.insert(arrow.message)
-      if let request = asked[[arrow.target, arrow.source]] { counted.insert(request) }
+      let request = asked[[arrow.target, arrow.source]]
+      votes[story.timeline.messages[(request ?? arrow).message].term, default: []].append((arrow, request))
+    }
+    for (term, all) in votes {
+      // More than one for each node are a blot: of each kind, the first that make the winner's majority stand for all.
+      let winner = story.facts.leaderships.first { $0.term == term }?.node ?? all.last?.yes.target
+      let kinds = Dictionary(grouping: all.filter { $0.yes.target == winner }, by: \.yes.type).values
+      let kept =
+        all.count > story.nodes.count
+        ? kinds.flatMap { $0.sorted { $0.yes.end < $1.yes.end }.prefix(story.nodes.count / 2) } : all
+      for (yes, request) in kept { counted.formUnion([yes, request].compactMap { $0?.message }) }
     }
   }
 

@@ -3,7 +3,7 @@ import Scenes
 import Telling
 import Timelines
 
-/// The number that a sheet of single runs is about, shown above the lanes of a row where it comes from: the stretches of a time, or
+/// The number that a sheet is about, shown above the lanes of a row where it comes from: the stretches of a time, or
 /// the things of a count.
 enum Yardstick: String {
   case withoutLeader = "time without leader"
@@ -21,7 +21,9 @@ enum Yardstick: String {
   /// Nil where the most telling number is none of these, and where a row has too many of them, on `axis` if one is given.
   init?(_ data: ComparisonData, on axis: SharedAxis? = nil) {
     let end = axis.map { Instant(microseconds: $0.high) } ?? .never
-    guard !data.hasValues, let name = data.numbers.first?.name, let kind = Yardstick(rawValue: name),
+    // Of median runs that are aligned, the axis itself is the measure.
+    let measure = data.rows.allSatisfy { $0.run.zero == .zero } ? data.measure : nil
+    guard let name = data.hasValues ? measure : data.numbers.first?.name, let kind = Yardstick(rawValue: name),
       data.rows.allSatisfy({ kind.stretches(of: $0).count { $0.from <= end } <= Self.most })
     else { return nil }
     self = kind
@@ -59,18 +61,22 @@ enum Yardstick: String {
     var taken = -Double.infinity
     // What the numbers are is said once in a row.
     var isNamed = false
+    var lastLabelled = -1
     for (index, stretch) in stretches.enumerated() where places[index][0] <= axis.end && places[index][1] >= axis.start
     {
       let along = max(places[index][0], axis.start)...min(places[index][1], axis.end)
-      let next = index + 1 < places.count ? min(places[index + 1][0], axis.end) : axis.end
       let isTime = lack != nil
+      // Things so close that their numbers have no room share one label: "2–3".
+      let last = isTime ? index : places[index...].prefix { $0[0] - along.lowerBound < 9 }.endIndex - 1
+      let next = last + 1 < places.count ? min(places[last + 1][0], axis.end) : axis.end
+      let number = last > index ? "\(index + 1)–\(last + 1)" : "\(index + 1)"
       let length =
         Wording.roughLength(inAll: [stretch]) ?? "\(stretch.isOpen ? "≥ " : "")\(stretch.length)"
       // Ballots have numbers of their own, which these are not.
-      let first = index == 0 ? [self == .ballots ? "attempt 1" : "election 1"] : []
-      let wordings = lack.map { ["\($0) for \(length)", length] } ?? first + ["\(index + 1)"]
+      let first = index == 0 ? ["\(self == .ballots ? "attempt" : "election")\(last > index ? "s" : "") \(number)"] : []
+      let wordings = lack.map { ["\($0) for \(length)", length] } ?? first + [number]
       mark(along, lanes, on: &canvas)
-      for words in wordings.suffix(isNamed ? 1 : 2) {
+      for words in wordings.suffix(isNamed ? 1 : 2) where index > lastLabelled {
         let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
         let x = max(
           (along.lowerBound + along.upperBound - width) / 2, axis.start - (isTime ? 0 : 4), taken + (isTime ? 14 : 5))
@@ -79,7 +85,7 @@ enum Yardstick: String {
           words, size: Metrics.smallSize, weight: .semibold, color: canvas.theme.ink,
           at: Point(x, lanes.lowerBound - 12),
           Tag(.label, style: "yardstick"))
-        (taken, isNamed) = (x + width, isNamed || words != wordings.last)
+        (taken, isNamed, lastLabelled) = (x + width, isNamed || words != wordings.last, last)
         break
       }
     }

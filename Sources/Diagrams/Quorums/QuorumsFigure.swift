@@ -69,7 +69,7 @@ enum QuorumsFigure {
       if !quorums.all.isEmpty {
         "no quorum decided anything from \(window.from) to \(window.to); widen --from and --to"
       } else if quorums.untold > 0 {
-        "the log tells of decisions, but not whose answers arrived before them; draw it with --figure space-time"
+        "the \(facts.isImported ? "log" : "timeline") tells of decisions, but not whose answers arrived before them; draw it with --figure space-time"
       } else if !facts.decided.isEmpty || facts.isImported && !facts.leaderships.isEmpty {
         "the run has decisions, but does not tell whose answers were counted for them; draw it with --figure space-time"
       } else {

@@ -294,7 +294,7 @@ struct CausalChains {
     for first in choice.kept where round(of: first).isEmpty {
       let fan = sequel(of: first.departure).filter { $0.type == first.type && !$0.isDoomed }
       let missing = fan.filter(choice.left.contains)
-      if missing.count * 4 <= fan.count { choice.offer(missing, knotsEach: 4) }
+      if missing.count * 3 <= fan.count { choice.offer(missing, knotsEach: 4) }
     }
   }
 

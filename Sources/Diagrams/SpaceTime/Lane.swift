@@ -250,3 +250,17 @@ extension Lane.Condition {
     }
   }
 }
+
+extension DrawnRun {
+  /// Whether some node of a log follows a leader to its end, and no line names its term meanwhile: its last pill is out of date then.
+  var hasUnloggedTerms: Bool {
+    facts.isImported && facts.cuts.isEmpty
+      && facts.leaderships.prefix(Episodes.detailed).contains { lead in
+        nodeEvents.contains { node, events in
+          let states = events.prefix { $0.time <= lead.stretch.to }.filter { $0.kind == .state }
+          return states.last?.role == .follower && states.last?.time ?? .zero > lead.stretch.from
+            && states.last { $0.term.isKnown }?.term ?? lead.term < lead.term
+        }
+      }
+  }
+}

@@ -45,8 +45,14 @@ struct LeaderStrip {
       story.dialect.strip.map { Self.withDoubts(Self.untilLastProof(Self.answers(to: $0, story), story), story) } ?? []
     // What is so all the time needs no strip, unless it says who.
     let isNews = answers.contains { $0.isNone } || answers.contains { !$0.words.isEmpty && !$0.isNone }
+    // Who is appointed, and leads all the time without any fault, says so on its lane.
+    let facts = story.facts
+    let isGiven =
+      answers.count == 1 && facts.faults.isEmpty && facts.begin == .zero && facts.shown == nil && !facts.isImported
+      && facts.leaderships.map(\.stretch.from) == [.zero]
     let blocks =
-      isNews ? Self.joining(story.churn, in: answers.filter { $0.from < story.to && story.from < $0.to }) : []
+      isNews && !isGiven
+      ? Self.joining(story.churn, in: answers.filter { $0.from < story.to && story.from < $0.to }) : []
     let crowding = Crowding(blocks, most: RowCapacity.alone, in: story.window, place: time.position) {
       Stretch(from: $0.from, to: $0.to)
     }

@@ -49,7 +49,8 @@ enum Legend {
       let meaning =
         panels.contains { $0.style.terms == .own }
         ? "\(era) that it \(dialect.words[.stand].one), or is told of\(isOfAll ? "" : "; not all are shown")"
-        : "\(panels[0].story.showsHoldings ? "its copy" : isOfStates ? "state" : era) from here on"
+        : "\(panels[0].story.showsHoldings ? "its copy" : isOfStates ? "state" : era) "
+          + (panels[0].story.hasUnloggedTerms ? "as last logged" : "from here on")
           + (lacking.map { "; \($0)not all are shown" } ?? "")
       entries.append(termEntry(pill.words, rect.width, meaning, theme))
     }

@@ -80,18 +80,18 @@ extension Panel {
     return ["\(story.dialect.ribbon(role)) \(proposal.detail)", proposal.detail]
   }
 
-  /// "candidate, loses to B with 3 of 9 votes", in a split vote "candidate, 4 of 9 votes", and their shorter forms; none for others.
+  /// "candidate, loses to B with 3 of 9 votes", unless on its side; in a split vote "candidate, 4 of 9 votes", and their shorter forms; none for others.
   private func words(ofCandidate stretch: Lane.Stretch, of node: NodeID) -> [String] {
     let (role, tally) = (story.dialect.ribbon(.candidate), tally(of: stretch, of: node))
     if let winner = victor(over: stretch, of: node) {
       let loses = "loses to \(Wording.called(story.timeline.name(winner)))"
-      return (tally.map { ["\(role), \(loses) with \($0)"] } ?? []) + ["\(role), \(loses)", loses]
+      let long = axes.orientation == .down ? nil : tally.map { "\(role), \(loses) with \($0)" }
+      return [long, "\(role), \(loses)", loses].compactMap(\.self)
     }
     let isSplit = story.facts.elections.contains { election in
       election.outcome == .split && election.candidacies.contains { $0.node == node && $0.start == stretch.from }
     }
-    guard isSplit, story.facts.hasFixedVoters, let tally else { return [] }
-    return ["\(role), \(tally)", tally]
+    return isSplit && story.facts.hasFixedVoters ? tally.map { ["\(role), \($0)", $0] } ?? [] : []
   }
 
   /// Who wins where a candidate of a labelled gist does not, in the same term or with the ballot that outbids it: few of a loser's

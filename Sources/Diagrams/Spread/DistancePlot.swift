@@ -12,22 +12,27 @@ struct DistancePlot {
 
   /// The room for a piece of the line before its words.
   private static let sample = 22.0
+  /// From the line of those that never hear to the top of the plot.
+  private static let belowUnreached = 18.0
 
   private var farthest: Int { max(ground.distances.compactMap { $0 }.max() ?? 1, 1) }
   /// How far away those are that heard nothing.
   private var unreached: [Int] { data.unreached.compactMap { ground.distances[Int($0.index)] } }
+
+  private var wordForUnreached: String { data.mayStillHear ? "not yet" : "never" }
 
   /// Draws from `top` on; returns the y below.
   func draw(from top: Double, on canvas: inout Canvas) -> Double {
     let what = data.axis.isInRounds ? "round" : "time"
     canvas.drawHeading(["\(what) against distance"], at: Point(left, top), width: right - left)
     let levels = levels()
-    let words = levels.map(\.words) + (unreached.isEmpty ? [] : ["none"])
+    let words = levels.map(\.words) + (unreached.isEmpty ? [] : [wordForUnreached])
     let start = left + (words.map { canvas.width($0, size: Metrics.smallSize) }.max() ?? 0) + 10
-    let roof = top + (unreached.isEmpty ? 22 : 40)
+    let roof = top + (unreached.isEmpty ? 22 : 44)
     let area = Rect(minX: start, minY: roof, maxX: right - 8, maxY: roof + height)
     var labels = PlotLabels(area: area.inset(by: 2))
     drawGrid(levels, area, on: &canvas)
+    drawUnreached(area, on: &canvas)
     drawDots(area, &labels, on: &canvas)
     if let limit { drawLimit(limit, area, &labels, on: &canvas) }
     let source = ground.sources.count == 1 ? "the source" : "the nearest source"
@@ -59,7 +64,7 @@ struct DistancePlot {
   private func drawGrid(_ levels: [(place: Double, words: String)], _ area: Rect, on canvas: inout Canvas) {
     let theme = canvas.theme
     let rows = levels.map { (point(0, $0.place, in: area).y, $0.words) }
-    for (y, words) in rows + (unreached.isEmpty ? [] : [(area.minY - 18, "none")]) {
+    for (y, words) in rows + (unreached.isEmpty ? [] : [(area.minY - Self.belowUnreached, wordForUnreached)]) {
       canvas.stroke(.line(Point(area.minX, y), Point(area.maxX, y)), theme.hair, width: 1, Tag(.grid), in: .ground)
       canvas.text(
         words, size: Metrics.smallSize, color: theme.muted, at: Point(area.minX - 9, y + 4), anchor: .end,
@@ -74,16 +79,28 @@ struct DistancePlot {
     }
   }
 
+  /// A bar for each distance, as high as many have heard nothing there.
+  private func drawUnreached(_ area: Rect, on canvas: inout Canvas) {
+    let counts = Dictionary(unreached.map { ($0, 1) }, uniquingKeysWith: +).sorted { $0.key < $1.key }
+    let step = min(4, 12 / Double(counts.map(\.value).max() ?? 1))
+    let half = min(4, 0.35 * area.width / Double(farthest))
+    for (distance, count) in counts {
+      let (x, foot) = (point(Double(distance), 0, in: area).x, area.minY - Self.belowUnreached)
+      let bar = Rect(minX: x - half, minY: foot - max(step * Double(count), 1.2), maxX: x + half, maxY: foot)
+      canvas.fill(
+        .rect(bar), canvas.theme.rule, Tag(.mark, style: "never"), in: .mark, hint: "\(count) at distance \(distance)")
+    }
+  }
+
   /// Nodes that share a place stand side by side, as far as their distance has room.
   private func drawDots(_ area: Rect, _ labels: inout PlotLabels, on canvas: inout Canvas) {
     let theme = canvas.theme
     let radius = data.nodes.count <= SpreadMetrics.mostNumbers ? 3 : 1.6
-    let heard = data.told.compactMap { hearer in
+    let dots = data.told.compactMap { hearer in
       ground.distances[Int(hearer.node.index)].map { distance in
         (point(Double(distance), data.axis.place(hearer.time), in: area), hearer.isMisled ? "misled" : "told")
       }
     }
-    let dots = heard + unreached.map { (Point(point(Double($0), 0, in: area).x, area.minY - 18), "never") }
     let room = min(0.6 * area.width / Double(farthest), 8)
     let twins = Dictionary(grouping: dots.indices) { dots[$0].0 }
     for (index, (place, style)) in dots.enumerated() {
@@ -91,11 +108,7 @@ struct DistancePlot {
       let step = min(3, room / Double(max(all.count - 1, 1)))
       let centre = place + Point((Double(all.firstIndex(of: index) ?? 0) - Double(all.count - 1) / 2) * step, 0)
       let outline = NodeDisc.outline(centre, style == "misled" ? radius * 1.4 : radius, misled: style == "misled")
-      if style == "never" {
-        canvas.stroke(outline, theme.rule, width: 1, Tag(.mark, style: style), in: .mark)
-      } else {
-        canvas.fill(outline, style == "told" ? theme.append : theme.fail, Tag(.mark, style: style), in: .mark)
-      }
+      canvas.fill(outline, style == "told" ? theme.append : theme.fail, Tag(.mark, style: style), in: .mark)
       labels.avoid(disc: centre, radius: radius * 1.4)
     }
   }

@@ -254,7 +254,8 @@ struct SpreadData {
   }
 
   /// What those are called that have heard nothing.
-  var wordsForUnreached: String { isPart || !timeline.header.isQuiet ? "not yet told" : "never heard" }
+  var wordsForUnreached: String { mayStillHear ? "not yet told" : "never heard" }
+  var mayStillHear: Bool { isPart || !timeline.header.isQuiet }
 
   /// Where the first hearing lies on the axis, or round 0.
   var firstPlace: Double { axis.isInRounds ? 0 : axis.place(spread.stretch.from) }

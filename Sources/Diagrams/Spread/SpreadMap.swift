@@ -28,6 +28,7 @@ struct SpreadMap {
   /// More shortcuts are a web however they are laid.
   private static let mostChords = 16
   private static let widestName = 110.0
+  private static let headOfShortcut = 11.0
   private static let placesOfDial = 12
 
   /// Nil where no node is the source, and where no map fits.
@@ -120,7 +121,13 @@ struct SpreadMap {
     let discs = discs(movedBy: Point(0, 0))
     let area = Rect(minX: -8, minY: -6, maxX: right - left + 6, maxY: layout.height + 6)
     let layout = layout
-    let lines = tellings.map(\.way) + (ground.shape == .smallWorld ? idleLinks : [])
+    // The head of a shortcut is far wider than its line.
+    let heads = tellings.filter { isShortcut($0.hearer) }.compactMap { telling -> [Point]? in
+      guard let tip = telling.way.last, let base = Array(telling.way.reversed()).leaving(Self.headOfShortcut).first
+      else { return nil }
+      return Self.corners(ofHeadAt: tip, from: base) + [tip]
+    }
+    let lines = tellings.map(\.way) + heads + (ground.shape == .smallWorld ? idleLinks : [])
     let areNumbered = data.timeline.nodes.allSatisfy { Int($0) != nil }
     func placed(_ nodes: [NodeID]) -> NamesBeside {
       NamesBeside(
@@ -221,7 +228,7 @@ struct SpreadMap {
 
   private func drawArrow(_ way: [Point], to hearer: SpreadData.Hearer, on canvas: inout Canvas) {
     let tip = way[way.count - 1]
-    let length = min(isShortcut(hearer) ? 11 : size >= 11 ? 8 : 6.5, (tip - way[0]).length * 0.75)
+    let length = min(isShortcut(hearer) ? Self.headOfShortcut : size >= 11 ? 8 : 6.5, (tip - way[0]).length * 0.75)
     let line = Array(Array(way.reversed()).leaving(length * 0.9).reversed())
     guard length >= 3, let foot = line.last else {
       return canvas.drawTelling(.polyline(way), to: hearer, data, width: lineWidth, in: .message)
@@ -238,8 +245,12 @@ struct SpreadMap {
   }
 
   static func head(at tip: Point, from base: Point) -> Path {
+    .polyline(corners(ofHeadAt: tip, from: base), closed: true)
+  }
+
+  private static func corners(ofHeadAt tip: Point, from base: Point) -> [Point] {
     let aside = Point(base.y - tip.y, tip.x - base.x) * 0.44
-    return .polyline([tip, base + aside, base - aside], closed: true)
+    return [tip, base + aside, base - aside]
   }
 
   func legend(_ theme: Theme) -> [Page.LegendEntry] {
