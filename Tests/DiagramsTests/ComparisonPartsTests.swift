@@ -39,6 +39,16 @@ struct ComparisonPartsTests {
     #expect(bars.map { $0?.rounded() } == [longest.rounded(), (longest / 2).rounded(), 1, nil, nil])
   }
 
+  @Test(arguments: 5...9)
+  func `words behind runs take a fifth of their axis at most`(nodes: Int) throws {
+    var data = Trial.data(
+      try ["0", "10%", "25%"].map { try Trial.run("raft-leader-crash", ["nodes": "\(nodes)", "loss": $0]) })
+    for row in data.rows.indices { data.rows[row].values = [1, 2, 3] }
+    let layout = RowsLayout(data, FigureOptions(), blank)
+    let longest = try #require(layout.data.rows.map(\.end.microseconds).max())
+    #expect(4 * layout.axis.high <= 5 * longest)
+  }
+
   @Test func `two more numbers get a line, if every run has them and they differ by a twentieth`() throws {
     let numbers = [
       number("first", [1, 2]), number("close", [100, 104]), number("partial", [1, nil]), number("apart", [100, 105]),

@@ -34,6 +34,13 @@ struct SpreadMapTests {
 
   private func words(_ scene: Scene) -> String { texts(scene).map(\.words).joined(separator: " ") }
 
+  @Test(arguments: ["grid", "ring", "small-world"], 1...3 as ClosedRange<UInt64>)
+  func `the marks of those that never hear lie apart`(topology: String, seed: UInt64) throws {
+    let scene = try drawn("gossip-rumor", seed: seed, ["nodes=49", "topology=\(topology)", "duration=10s"]).scene
+    let marks = scene.items.filter { $0.tag.kind == .mark && $0.tag.style == "never" }.compactMap(\.shape.path?.bounds)
+    #expect(marks.count > 1 && zip(marks, marks.dropFirst()).allSatisfy { $0.maxX < $1.minX })
+  }
+
   @Test(arguments: [("ring", 4...9, 2), ("grid", 0...3, 4), ("grid", 5...5, 4), ("grid", 0...7, 4)])
   func `the links that a cut stops have a bar, and no others`(shape: String, side: ClosedRange<Int>, bars: Int) throws {
     let text = """

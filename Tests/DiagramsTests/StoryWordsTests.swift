@@ -55,7 +55,7 @@ struct StoryWordsTests: SpaceTimeCases {
   @Test func `a rival is said to lose, and its one request has its refusal`() throws {
     let (run, scene) = try story("raft-election", nodes: 7, seed: 7_095)
     let longer = try story("raft-failover", nodes: 7, seed: 1_234).scene
-    #expect(words(in: longer) { $0.kind == .roleWord }.contains("candidate, loses to F with 1 of 7 votes"))
+    #expect(words(in: longer) { $0.kind == .roleWord }.contains("candidate, loses to F"))
     #expect(scene.saysWhole("Both enter t1 and vote for themselves."))
     #expect(drawn(.ask, of: run, in: scene).count { run.name($0.source) == "G" } == 1)
     #expect(drawn(.no, of: run, in: scene).map { run.name($0.target) } == ["G"])

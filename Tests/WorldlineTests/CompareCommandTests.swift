@@ -38,6 +38,21 @@ struct CompareCommandTests {
     #expect(try drawn("raft-election", "--vary", "nodes=3,5", "--figure", "quorums").contains("5 nodes"))
   }
 
+  @Test func `files of one name have labels that differ`() throws {
+    let folder = try Scratch()
+    let paths = ["old/a.jsonl", "new/a.jsonl", "old/b.jsonl", "new/b.jsonl"]
+    for (seed, path) in paths.enumerated() {
+      try FileManager.default.createDirectory(
+        at: folder.file(path).deletingLastPathComponent(), withIntermediateDirectories: true)
+      _ = try Program.run(["run", "raft-election", "--seed", "\(seed)", "-o", path], in: folder.url)
+    }
+    for (count, labels) in [(2, ["old", "new"]), (4, paths)] {
+      _ = try Program.run(["compare"] + paths.prefix(count) + ["-o", "sheet.txt"], in: folder.url)
+      let text = try String(contentsOf: folder.file("sheet.txt"), encoding: .utf8)
+      for label in labels { #expect(text.contains("\"\(label)\""), "\(label)") }
+    }
+  }
+
   @Test func `the recipe in the picture is the whole command`() throws {
     let folder = try Scratch()
     let words = [
