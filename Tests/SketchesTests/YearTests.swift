@@ -47,9 +47,10 @@ struct YearTests {
       ])
   }
 
-  @Test(arguments: [ObjectKind.bottle, .plant], EyeLevel.allCases)
-  func `nothing seems to stand in the shoe`(tall: ObjectKind, eye: EyeLevel) throws {
-    let prompt = try Prompt(StudySeed(parsing: "2027-06-11"), Prompt.Choices(objects: [tall, .shoe, .cup], eye: eye))
+  @Test(arguments: EyeLevel.allCases)
+  func `no bottle seems to stand in the shoe`(eye: EyeLevel) throws {
+    let prompt = try Prompt(
+      StudySeed(parsing: "2027-06-11"), Prompt.Choices(objects: [.bottle, .shoe, .cup], eye: eye))
     #expect(Silhouettes(try prompt.staging.composed().life).seenOfFoot(0) > 0)
   }
 

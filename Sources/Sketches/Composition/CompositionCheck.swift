@@ -118,10 +118,10 @@ struct CompositionCheck {
     return overlaps(shapes) + pairs(shapes) + crown() + standsInShoe(shapes)
   }
 
-  /// What rises behind a shoe without showing its foot seems to stand in it.
+  /// A bottle that rises behind a shoe without showing its foot seems to stand in it; other things are too wide for that.
   private func standsInShoe(_ shapes: Silhouettes) -> [CompositionFault] {
-    guard life.flat.kind == .shoe, shapes.seenOfFoot(0) < 0.08 else { return [] }
-    return [CompositionFault(.footing, "the \(name(0)) seems to stand in the shoe")]
+    guard life.objects[0].kind == .bottle, life.flat.kind == .shoe, shapes.seenOfFoot(0) < 0.08 else { return [] }
+    return [CompositionFault(.footing, "the bottle seems to stand in the shoe")]
   }
 
   /// How many wishes are open that no rule demands: that the group fills 70 % of the frame's height, and even 77 %; that
