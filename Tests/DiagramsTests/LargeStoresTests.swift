@@ -42,7 +42,7 @@ struct LargeStoresTests: SpaceTimeCases {
     #expect(differences.count == incidents && differences.allSatisfy { $0.width > 50 })
     // The wait for a heal, which takes less than a second, may be skipped too.
     #expect(words(in: scene) { $0.kind == .foldText }.count { !$0.contains("ms") } == incidents - 1)
-    #expect(scene.saysWhole("no change in the first") && scene.saysWhole("and the last"))
+    #expect(scene.saysWhole("not drawn: the first") && scene.saysWhole("and the last"))
     #expect(scene.title.contains("the heal at") == (incidents > 1))
     let changes = differences + boxes(in: scene) { $0.kind == .mark }
     #expect(!boxes(in: scene) { $0.kind == .fold }.contains { changes.contains(where: $0.touches) })
@@ -169,7 +169,7 @@ struct LargeStoresTests: SpaceTimeCases {
   @Test func `at the end of a long run there is room to say that only those agree which run`() throws {
     let scene = try convergence(nodes: 6, seconds: 60, conflict(at: 20) + ["at: 20s, crash: n5"])
     #expect(
-      scene.saysWhole("no change in") && ["all that run agree", "the rest agree"].contains(where: scene.saysWhole))
+      scene.saysWhole(", without change") && ["all that run agree", "the rest agree"].contains(where: scene.saysWhole))
   }
 
   @Test func `a conflict that is settled while replicas still differ is not settled again`() throws {

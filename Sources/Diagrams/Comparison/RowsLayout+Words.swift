@@ -198,7 +198,9 @@ extension CompactRun {
     let parting = row.divergence.map { row.run.zero + $0 }
     let isMarked = row.divergingNode == nodes[lane + 1] && parting.map { isInTheWay($0, $0) } ?? false
     let next = lanes[nodes[lane + 1]]?.stretches ?? []
-    return !isMarked && !time.torn.contains(where: along.overlaps)
+    // The lanes of a run that ends have a stroke across them.
+    let isAtEnd = row.stop == nil && isInTheWay(row.run.zero + row.end, row.run.zero + row.end) && !axis.cuts(row)
+    return !isMarked && !isAtEnd && !time.torn.contains(where: along.overlaps)
       && !arrows.contains { passes($0) && isInTheWay($0.start, $0.end) }
       && next.allSatisfy { $0.condition == .up(.follower) || !isInTheWay($0.from, $0.to) }
   }

@@ -138,13 +138,13 @@ struct ContentsPanel {
     return cuts.draw(from: y + (cuts.isEmpty ? 0 : 4), isUnderStrip: false, on: &canvas)
   }
 
-  /// "no change in the first 20 s and the last 3 min", where the axis leaves these out.
+  /// "not drawn: the first 20 s and the last 3 min, without change", where the axis leaves these out.
   var quietEnds: [String] {
     guard let first = frame.time.windows.first?.from, let last = frame.time.windows.last?.to else { return [] }
     let ends = [("first", first - story.from), ("last", story.to - last)].filter { $1 > .zero }.map {
       "the \($0) \($1)"
     }
-    return ends.isEmpty ? [] : ["no change in \(ends.joined(separator: " and "))"]
+    return ends.isEmpty ? [] : ["not drawn: \(ends.joined(separator: " and ")), without change"]
   }
 
   /// What the legend says to be left out.

@@ -185,7 +185,8 @@ struct ValuePlot {
     // A quantile without a band would seem to be the exact one.
     let hasOpenTail = plots.contains { $0.tail != nil && $0.tail?.high == nil && $0.row.values.count == $0.row.runs }
     if hasBands {
-      sentences.append("Shaded: 95 % confidence\(hasOpenTail ? "; too few runs to shade the 95 % mark" : "").")
+      sentences.append(
+        "Shaded: 95 % confidence of the median\(hasOpenTail ? "; too few runs for that of" : " and") the 95 % mark.")
     }
     if plots.contains(where: { !$0.row.censored.isEmpty }) {
       sentences.append("Hatched: only a lower bound, from where the run ended.")
