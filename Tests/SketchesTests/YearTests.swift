@@ -51,7 +51,7 @@ struct YearTests {
   func `no bottle seems to stand in the shoe`(eye: EyeLevel) throws {
     let prompt = try Prompt(
       StudySeed(parsing: "2027-06-11"), Prompt.Choices(objects: [.bottle, .shoe, .cup], eye: eye))
-    #expect(Silhouettes(try prompt.staging.composed().life).seenOfFoot(0) > 0)
+    #expect(Silhouettes(try prompt.staging.composed().life).seenOfFoot(0) > 0.25)
   }
 
   @Test func `focus and question name only what stands on the table`() throws {

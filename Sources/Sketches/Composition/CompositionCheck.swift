@@ -120,7 +120,8 @@ struct CompositionCheck {
 
   /// A bottle that rises behind a shoe without showing its foot seems to stand in it; other things are too wide for that.
   private func standsInShoe(_ shapes: Silhouettes) -> [CompositionFault] {
-    guard life.objects[0].kind == .bottle, life.flat.kind == .shoe, shapes.seenOfFoot(0) < 0.08 else { return [] }
+    // Three tenths of the way round its foot are a fifth of its width.
+    guard life.objects[0].kind == .bottle, life.flat.kind == .shoe, shapes.seenOfFoot(0) < 0.3 else { return [] }
     return [CompositionFault(.footing, "the bottle seems to stand in the shoe")]
   }
 
