@@ -1,13 +1,23 @@
 /// A turned rectangle, for telling whether text touches text, lines or marks.
 package struct OrientedBox: Hashable, Sendable {
-  /// Clockwise.
-  package let corners: [Point]
+  /// Its corners, clockwise. They are no array, since the search for the place of one label makes thousands of boxes.
+  private let first, second, third, fourth: Point
   package let bounds: Rect
 
-  package init(corners: [Point]) {
-    self.corners = corners
-    bounds = Path.polyline(corners).bounds ?? Rect(minX: 0, minY: 0, maxX: 0, maxY: 0)
+  private init(_ first: Point, _ second: Point, _ third: Point, _ fourth: Point) {
+    (self.first, self.second, self.third, self.fourth) = (first, second, third, fourth)
+    bounds = Rect(
+      minX: min(min(first.x, second.x), min(third.x, fourth.x)),
+      minY: min(min(first.y, second.y), min(third.y, fourth.y)),
+      maxX: max(max(first.x, second.x), max(third.x, fourth.x)),
+      maxY: max(max(first.y, second.y), max(third.y, fourth.y)))
   }
+
+  /// - Parameter corners: four, clockwise.
+  package init(corners: [Point]) { self.init(corners[0], corners[1], corners[2], corners[3]) }
+
+  /// Clockwise.
+  package var corners: [Point] { [first, second, third, fourth] }
 
   package init(_ rect: Rect) { self.init(corners: rect.corners) }
 
@@ -18,12 +28,8 @@ package struct OrientedBox: Hashable, Sendable {
 
   /// The box with both long sides moved outwards by `distance`, and both ends of its text by `lengthwise`.
   package func grown(by distance: Double, lengthwise: Double) -> OrientedBox {
-    let along = unit(corners[1] - corners[0]) * lengthwise
-    let across = unit(corners[3] - corners[0]) * distance
-    return OrientedBox(corners: [
-      corners[0] - along - across, corners[1] + along - across, corners[2] + along + across,
-      corners[3] - along + across,
-    ])
+    let (along, across) = (unit(second - first) * lengthwise, unit(fourth - first) * distance)
+    return OrientedBox(first - along - across, second + along - across, third + along + across, fourth - along + across)
   }
 
   private func unit(_ vector: Point) -> Point { vector.length == 0 ? Point(0, 0) : vector * (1 / vector.length) }
@@ -35,11 +41,11 @@ package struct OrientedBox: Hashable, Sendable {
   /// Whether the segment passes through the box.
   package func isTouched(by segment: Segment) -> Bool {
     guard bounds.touches(segment.bounds) else { return false }
-    for axis in [corners[1] - corners[0], corners[3] - corners[0]] {
-      let own = shadow(on: axis)
-      let (start, end) = (axis.dot(segment.start), axis.dot(segment.end))
-      if max(start, end) < own.low || min(start, end) > own.high { return false }
+    func isApart(on axis: Point) -> Bool {
+      let (own, start, end) = (shadow(on: axis), axis.dot(segment.start), axis.dot(segment.end))
+      return max(start, end) < own.low || min(start, end) > own.high
     }
+    if isApart(on: second - first) || isApart(on: fourth - first) { return false }
     // The segment's own normal is the remaining separating axis.
     let direction = segment.end - segment.start
     let normal = Point(-direction.y, direction.x)
@@ -51,32 +57,30 @@ package struct OrientedBox: Hashable, Sendable {
   /// How far the segment passes from the box; 0 when it touches it.
   package func distance(to segment: Segment) -> Double {
     if isTouched(by: segment) { return 0 }
-    var least = Double.infinity
-    for (place, corner) in corners.enumerated() {
-      let side = Segment(corner, corners[(place + 1) % corners.count])
-      least = min(
-        least, segment.distance(to: corner), side.distance(to: segment.start), side.distance(to: segment.end))
+    func distance(from corner: Point, to next: Point) -> Double {
+      let side = Segment(corner, next)
+      return min(segment.distance(to: corner), side.distance(to: segment.start), side.distance(to: segment.end))
     }
-    return least
+    return min(
+      min(distance(from: first, to: second), distance(from: second, to: third)),
+      min(distance(from: third, to: fourth), distance(from: fourth, to: first)))
   }
 
   /// Whether one of this box's own sides separates it from the other box.
   private func separates(_ other: OrientedBox) -> Bool {
-    for axis in [corners[1] - corners[0], corners[3] - corners[0]] {
+    func isApart(on axis: Point) -> Bool {
       let (own, others) = (shadow(on: axis), other.shadow(on: axis))
-      if others.high < own.low || others.low > own.high { return true }
+      return others.high < own.low || others.low > own.high
     }
-    return false
+    return isApart(on: second - first) || isApart(on: fourth - first)
   }
 
   /// Where the box begins and ends along `axis`.
   private func shadow(on axis: Point) -> (low: Double, high: Double) {
-    var shadow = (low: Double.infinity, high: -Double.infinity)
-    for corner in corners {
-      let place = axis.dot(corner)
-      shadow = (min(shadow.low, place), max(shadow.high, place))
-    }
-    return shadow
+    let places = (axis.dot(first), axis.dot(second), axis.dot(third), axis.dot(fourth))
+    return (
+      min(min(places.0, places.1), min(places.2, places.3)), max(max(places.0, places.1), max(places.2, places.3))
+    )
   }
 }
 

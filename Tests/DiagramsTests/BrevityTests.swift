@@ -22,7 +22,7 @@ struct BrevityTests: SpaceTimeCases {
   ])
   func `above a row of bystanders each node has a lane or stands in that row, and none both`(name: String) throws {
     var rows = 0
-    for (run, scene, call) in try pictures(of: name) {
+    for (run, scene, call) in try pictures(of: name, orientation: .right) {
       let (lanes, listed) = nodes(in: overview(of: scene))
       guard !listed.isEmpty else { continue }
       rows += 1
@@ -89,7 +89,7 @@ struct BrevityTests: SpaceTimeCases {
 
   @Test func `a simulated overview ends in its last tear`() throws {
     var torn = 0
-    for (_, scene, call) in try pictures(of: "raft-witness") where !runsDown(scene) {
+    for (_, scene, call) in try pictures(of: "raft-witness", orientation: .right) {
       let above = overview(of: scene)
       guard let tear = boxes(in: above, where: { $0.kind == .fold }).map(\.maxX).max(),
         let end = boxes(in: above, where: { $0.kind == .lane }).map(\.maxX).max()

@@ -86,7 +86,8 @@ struct CausalChainTests: SpaceTimeCases {
   func `what a remark says is sent has a line`(name: String) throws {
     var count = 0
     for (run, call) in try runs(of: name) {
-      let lines = try drawn(in: scene(run))
+      let scene = try scene(run)
+      let lines = drawn(in: scene).union(pale(in: scene))
       for remark in Caption(of: RunFacts(of: run, in: library)).callouts
       where remark.text.plain.contains(/others( \(.*\))?, and\s/) {
         let sent = run.events.filter { $0.kind == .send && $0.node == remark.node && $0.time == remark.at }
@@ -119,7 +120,7 @@ struct CausalChainTests: SpaceTimeCases {
 
   @Test func `the legend counts what is spared, and names the silence at the end`() throws {
     for (run, call) in try runs(of: "pbft") {
-      let scene = try scene(run)
+      let scene = try scene(run) { $0.orientation = .right }
       let spared = run.messages.count { $0.source != $0.target } - drawn(in: scene).count - pale(in: scene).count
       #expect(
         words(in: scene) { $0.kind == .legendText }.contains("not drawn: the silent ends and \(spared) messages"),

@@ -107,8 +107,14 @@ struct CountsAndWaitsTests: SpaceTimeCases {
   {
     var counted = 0
     for (run, scene, call) in try pictures(of: name) {
-      for (tag, text) in texts(in: scene, where: { $0.kind == .label && $0.message != nil }) {
-        guard let match = text.string.firstMatch(of: /: (\d+) of (\d+)$/), let number = tag.message else { continue }
+      let labels = texts(in: scene) { $0.kind == .label && $0.message != nil }
+      for (tag, text) in labels + texts(in: scene, where: { $0.style?.hasPrefix("tally") == true }) {
+        // A second line belongs to the words right above it.
+        let above = text.position + Point(0, -15).rotated(degrees: text.angle)
+        func distance(_ other: Text) -> Double { OrientedBox(other).distance(to: Segment(above, above)) }
+        guard let match = text.string.firstMatch(of: /(?:^|: )(\d+) of (\d+)$/),
+          let number = tag.message ?? labels.min(by: { distance($0.text) < distance($1.text) })?.tag.message
+        else { continue }
         let (last, index) = (run.message(MessageID(number)), try receipt(of: number, in: run))
         let alike = run.events[...index].filter { $0.kind == .receive }.map(\.message).filter { id in
           let other = run.message(id)

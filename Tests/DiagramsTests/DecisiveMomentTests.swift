@@ -152,7 +152,7 @@ struct DecisiveMomentTests: SpaceTimeCases {
     for seed in (0..<10).map(RandomRunLegibilityTests.seed) {
       let run = try ownRun(
         seed: seed, nodes: 8, seconds: 2, ["at: 500ms, crash: leader", "at: 1500ms, note: the pager goes off"])
-      let scene = try scene(run)
+      let scene = try scene(run) { $0.orientation = .right }
       count += boxes(in: scene) { $0.style == "funnel" }.count.signum()
       #expect(!words(in: scene) { $0.style == "happening" }.contains { $0.hasSuffix("is down") }, "seed \(seed)")
     }

@@ -9,11 +9,13 @@ import Timelines
 /// A picture of many nodes says who is who, what messages are for and what is waited for, and each is true of the run.
 struct ExplainedRunTests: SpaceTimeCases {
   /// Of five to nine nodes.
-  private func fivePictures(of name: String) throws -> [(run: Timeline, scene: Scene, call: String)] {
+  private func fivePictures(of name: String, orientation: FigureOptions.Orientation? = nil) throws -> [(
+    run: Timeline, scene: Scene, call: String
+  )] {
     try (5...9).map { nodes in
       let seed = RandomRunLegibilityTests.seed(3 * nodes + name.count) % 100_000
       let run = try run(name, seed: seed, ["nodes": "\(nodes)"])
-      return (run, try scene(run), "\(name) --set nodes=\(nodes) --seed \(seed)")
+      return (run, try scene(run) { $0.orientation = orientation }, "\(name) --set nodes=\(nodes) --seed \(seed)")
     }
   }
 
@@ -63,7 +65,7 @@ struct ExplainedRunTests: SpaceTimeCases {
   @Test(arguments: ["raft-leader-crash", "raft-leader-isolated"])
   func `the silence before a takeover is measured from the last message of the old leader`(name: String) throws {
     var measured = 0
-    for (run, scene, call) in try fivePictures(of: name) {
+    for (run, scene, call) in try fivePictures(of: name, orientation: .right) {
       for (tag, text) in texts(in: scene, where: { $0.kind == .label && $0.style == "timeout" }) {
         let own = run.events.filter { $0.node != .network && run.name($0.node) == tag.node }
         let victory = try #require(own.last { $0.kind == .state && $0.role == .leader }, "\(call)")

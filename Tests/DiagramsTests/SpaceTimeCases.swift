@@ -41,20 +41,24 @@ extension SpaceTimeCases {
   /// Of five to nine nodes.
   ///
   /// - Parameter hasStages: false for the picture of a protocol whose dialect names none.
-  func pictures(of name: String, seeds: Int = 2, hasStages: Bool = true) throws -> [(
-    run: Timeline, scene: Scene, call: String
-  )] {
+  /// - Parameter orientation: `.right` for the strip of a run that is a story by itself.
+  func pictures(of name: String, seeds: Int = 2, hasStages: Bool = true, orientation: FigureOptions.Orientation? = nil)
+    throws -> [(
+      run: Timeline, scene: Scene, call: String
+    )]
+  {
     try (0..<5 * seeds).map { number in
       let (seed, nodes) = (RandomRunLegibilityTests.seed(number + name.count) % 100_000, 5 + number % 5)
       let run = try run(name, seed: seed, ["nodes": "\(nodes)"])
-      return (run, try hasStages ? scene(run) : sceneWithoutStages(run), "\(name) --set nodes=\(nodes) --seed \(seed)")
+      let scene = try hasStages ? scene(run) { $0.orientation = orientation } : sceneWithoutStages(run, orientation)
+      return (run, scene, "\(name) --set nodes=\(nodes) --seed \(seed)")
     }
   }
 
-  func sceneWithoutStages(_ run: Timeline) throws -> Scene {
-    var facts = RunFacts(of: run, in: library)
-    facts.dialect.stages = []
-    return try Figure.named("space-time").scene(facts, FigureOptions(), FixedTextMeasurer())
+  func sceneWithoutStages(_ run: Timeline, _ orientation: FigureOptions.Orientation? = nil) throws -> Scene {
+    var (facts, options) = (RunFacts(of: run, in: library), FigureOptions())
+    (facts.dialect.stages, options.orientation) = ([], orientation)
+    return try Figure.named("space-time").scene(facts, options, FixedTextMeasurer())
   }
 
   func texts(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [(tag: Scenes.Tag, text: Text)] {

@@ -15,7 +15,7 @@ struct SparedMessageTests: SpaceTimeCases {
     throws
   {
     var seen = 0
-    for (run, scene, call) in try pictures(of: name, hasStages: false) where !runsDown(scene) {
+    for (run, scene, call) in try pictures(of: name, hasStages: false, orientation: .right) {
       let stubs = Set(scene.items.filter { $0.tag.style == "stub" }.compactMap(\.tag.message))
       #expect(stubs.isDisjoint(with: drawn(in: scene).union(pale(in: scene))), "\(call)")
       #expect(stubs.isEmpty != scene.saysWhole("end of an undrawn"), "\(call)")

@@ -22,7 +22,7 @@ struct StripLessonTests: SpaceTimeCases {
 
   private func strip(_ name: String, _ seed: UInt64) throws -> Strip {
     let run = try run(name, seed: seed, ["nodes": "\(8 + seed % 2)"])
-    let scene = try scene(run)
+    let scene = try scene(run) { $0.orientation = .right }
     expectTruth(of: scene, "\(name), seed \(seed)")
     return Strip(run: run, facts: RunFacts(of: run, in: library), scene: scene)
   }

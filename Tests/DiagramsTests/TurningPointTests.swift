@@ -84,10 +84,10 @@ struct TurningPointTests: SpaceTimeCases {
     // Here the count of the quorum once did.
     let found = try run("fast-paxos", seed: 98_367, ["nodes": "9"])
     let cases =
-      try [(run: found, scene: sceneWithoutStages(found), call: "seed 98367")]
-      + pictures(of: "pbft", seeds: 4, hasStages: false)
+      try [(run: found, scene: sceneWithoutStages(found, .right), call: "seed 98367")]
+      + pictures(of: "pbft", seeds: 4, hasStages: false, orientation: .right)
     var pales = 0
-    for (_, scene, call) in try cases + pictures(of: "fast-paxos", hasStages: false) {
+    for (_, scene, call) in try cases + pictures(of: "fast-paxos", hasStages: false, orientation: .right) {
       let lines = strokes(in: scene) { $0.style == "backdrop" }.compactMap { line -> Segment? in
         guard line.path.elements.count == 2, case .move(let start) = line.path.elements[0],
           case .line(let end) = line.path.elements[1]

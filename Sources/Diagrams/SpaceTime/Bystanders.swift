@@ -83,8 +83,11 @@ struct Bystanders {
   /// "C, G: followers, without their messages".
   func legend(in story: DrawnRun) -> Page.LegendEntry {
     let names = nodes.map(story.timeline.name).joined(separator: ", ")
+    let who = names.count <= 24 ? names + ":" : Wording.word(nodes.count)
     let words =
-      "\(names.count <= 24 ? names + ":" : Wording.word(nodes.count)) \(story.dialect.noun(.follower).many), without their messages"
+      story.hub == nil
+      ? "\(who) \(story.dialect.noun(.follower).many), without their messages"
+      : "\(who) participants that \(story.dialect.words[.decide].many) the same"
     return Page.LegendEntry(words: words, swatchWidth: 8) { canvas, point in
       for offset in offsets {
         let line = Path.line(point + Point(4 + offset, -8), point + Point(4 + offset, 8))
@@ -162,10 +165,10 @@ extension DrawnRun {
     return story
   }
 
-  /// The gist of seven nodes without the followers that only hear broadcasts in it, and of which no remark speaks: their answers are
+  /// The gist of seven nodes or more without the followers that only hear broadcasts in it, and of which no remark speaks: their answers are
   /// not needed, and their lanes would seem to give none. Nil where there are not two such.
   var withoutListeners: DrawnRun? {
-    guard showsGist, mayRearrange, nodes.count == SpaceTimeFigure.mostStoryLanes, facts.hasRoles, facts.cuts.isEmpty
+    guard showsGist, mayRearrange, nodes.count >= SpaceTimeFigure.mostStoryLanes, facts.hasRoles, facts.cuts.isEmpty
     else {
       return nil
     }

@@ -418,6 +418,11 @@ extension DrawnRun {
     return "mainly what \(name.count <= 12 ? Wording.called(name) : "the shaded node") hears"
   }
 
+  /// For a subtitle: that there are key messages only, and from whose place they are seen.
+  func reading(from witness: NodeID?) -> String {
+    witness.map { "Key messages only, \(viewpoint(of: $0)). " } ?? SpaceTimeFigure.gistReading
+  }
+
   var toldByWeight: [Callout] { told.sorted { weight(of: $0) > weight(of: $1) } }
 
   /// Of a consent that reports a value from an earlier round: the message that has brought that value to its sender.

@@ -54,8 +54,12 @@ struct DrawnRun {
   var showsChains = false
   /// Whether its picture is on the scale of an outage and not of its messages: it draws ``DecisiveArrows``, and times its standstills.
   var showsDecisive = false
-  /// In the story of a ``LongChain``, the messages of that chain: its plan draws these and chooses no others.
+  /// In the story of a ``LongChain``, a ``witness`` or a ``hub``, its key messages: its plan draws these and chooses no others.
   var chosen: [Arrow]?
+  /// In the story of a run in which all tell all, the node that stands for the others.
+  var witness: NodeID?
+  /// In a story on the lanes of a few participants, the node that asks them all.
+  var hub: NodeID?
   /// Whether it is the part of a run that an ``Abdication`` fills, so that this needs no enlargement.
   var framesAbdication = false
   /// Where its overview ends in a tear: from when on nothing but routine follows.

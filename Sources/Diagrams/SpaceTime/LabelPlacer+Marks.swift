@@ -90,6 +90,13 @@ extension LabelPlacer {
 
   /// Places words right below others, in their manner; below those that lie along a line, beyond that. Nil where they would cover something.
   mutating func place(_ words: String, asSecondLineOf first: Text, on canvas: Canvas) -> Text? {
+    guard let text = secondLine(words, of: first, on: canvas) else { return nil }
+    take(text)
+    return text
+  }
+
+  /// Where they would stand.
+  func secondLine(_ words: String, of first: Text, on canvas: Canvas) -> Text? {
     let run = TextRun(words, weight: first.runs[0].weight, color: first.runs[0].color)
     let extent = canvas.extent([run], size: Metrics.labelSize)
     let toMiddle = first.anchor == .middle ? 0 : first.extent.width / (first.anchor == .start ? 2 : -2)
@@ -102,9 +109,7 @@ extension LabelPlacer {
         [run], size: Metrics.labelSize, at: first.position + $0, anchor: .middle, angle: first.angle,
         halo: Text.Halo(color: halo, width: 2.2), extent: extent)
     }
-    guard let text = texts.first(where: { coverage(of: $0) == 0 }) else { return nil }
-    take(text)
-    return text
+    return texts.first { coverage(of: $0) == 0 }
   }
 
   /// Places the first of `words` above the middle of a bar, or near it; nil where they would cover something there.

@@ -57,6 +57,13 @@ struct LabelPlacer {
     var sides = (before: 0.0, behind: 3.0)
     /// Whether its words say what its receiver has counted, and so belong near its head.
     var isOfReceiver = false
+    /// What stands below its words where these do not end in it: "to all", "4 of 7". A place with room for that is better.
+    var secondLine: String?
+
+    /// The place of some words among those of a group.
+    typealias Form = (group: Group, rank: Int)
+
+    func rank(of text: Text) -> Int { words.firstIndex(of: text.string) ?? 0 }
   }
 
   /// What messages have in common that are worded alike.
@@ -169,7 +176,18 @@ struct LabelPlacer {
     var dropped: [Int] = []
     var named: [Fan: Set<Twins?>] = [:]
     var worded: Set<Group> = []
-    for request in requests where request.twins == nil || named[request.fan]?.contains(request.twins) != true {
+    var left = requests[...]
+    var fullest: [Fan: Request.Form] = [:]
+    while var request = left.popFirst() {
+      guard request.twins == nil || named[request.fan]?.contains(request.twins) != true else { continue }
+      if manner == .sparse, request.twins != nil, request.need != .always {
+        if let form = fullest[request.fan] {
+          // A second label is not worth shorter words on the first.
+          if form.group == request.group { request.words = Array(request.words.prefix(form.rank + 1)) }
+        } else if let index = roomier(than: request, among: left, on: canvas) {
+          swap(&request, &left[index])
+        }
+      }
       // Among few lines an answer that looks like one with words is not worth a bad place.
       let isKnown =
         manner == .sparse && [.yes, .ok].contains(request.group.messageClass) && worded.contains(request.group)
@@ -179,6 +197,7 @@ struct LabelPlacer {
       {
         named[request.fan, default: []].insert(request.twins)
         worded.insert(request.group)
+        if fullest[request.fan] == nil { fullest[request.fan] = (request.group, request.rank(of: text)) }
         take(text)
         placed.append(Placement(message: request.message, text: text))
       } else {
@@ -186,6 +205,16 @@ struct LabelPlacer {
       }
     }
     return (placed, dropped)
+  }
+
+  /// The line of the same broadcast that has room for the fullest words, where these are fuller than those of `request`.
+  private func roomier(than request: Request, among others: ArraySlice<Request>, on canvas: Canvas) -> Int? {
+    func rank(_ request: Request) -> Int {
+      best(for: request, isRequired: false, limit: Self.limit, on: canvas).map(request.rank) ?? .max
+    }
+    let alike = others.indices.filter { others[$0].fan == request.fan && others[$0].words == request.words }
+    guard !alike.isEmpty, case let own = rank(request), own > 0 else { return nil }
+    return alike.map { (index: $0, rank: rank(others[$0])) }.filter { $0.rank < own }.min { $0.rank < $1.rank }?.index
   }
 
   /// Keeps later words off these.
@@ -211,7 +240,13 @@ struct LabelPlacer {
         let best = least?.cost ?? .infinity
         guard place.cost < best else { continue }
         let text = text(run, extent, height: height, at: place, beside: request)
-        let cost = cost(of: text, request, place.cost, below: best)
+        var cost = cost(of: text, request, place.cost, below: best)
+        if cost < min(best, limit), let second = request.secondLine, !words.hasSuffix(second),
+          secondLine(second, of: text, on: canvas) == nil
+        {
+          // It stays a place that will do.
+          cost += (limit - cost) * 0.9
+        }
         if cost < best - 1e-9 { least = (cost, text) }
       }
       guard let least else { continue }

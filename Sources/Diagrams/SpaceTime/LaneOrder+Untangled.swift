@@ -48,9 +48,10 @@ extension LaneOrder {
     return Set((asks.isEmpty ? arrows.filter { $0.messageClass == .append } : asks).map(\.source))
   }
 
-  /// How the gaps between the lanes of a story compare: those beside `hubs` are wider.
+  /// How the gaps between the lanes of a story compare: those beside `hubs` are wider, and far wider beside the only one among many lanes.
   static func gaps(between order: [NodeID], hubs: Set<NodeID>) -> [Double] {
-    zip(order, order.dropFirst()).map { hubs.contains($0) || hubs.contains($1) ? 1.35 : 1 }
+    let share = order.count > 6 && hubs.count == 1 ? 1.9 : 1.35
+    return zip(order, order.dropFirst()).map { hubs.contains($0) || hubs.contains($1) ? share : 1 }
   }
 
   /// The orders in which one lane has moved, or two have swapped places.
@@ -111,8 +112,9 @@ private struct Tangle {
   /// What a lane that is passed costs, and what it costs more where a line begins or ends there; a crossing; two lanes that swap sides; a side of a
   /// cut that is torn apart.
   private static let costs = (passing: 0.9, grazing: 5.0, crossing: 0.7, swap: 0.1, cut: 1_000.0)
-  /// What passing a ribbon costs more, to any line and to one of an election; a line through the arrow of a client; two heads at one place.
-  private static let surcharges = (ribbon: 1.2, voteUnderRibbon: 3.0, client: 3.0, merging: 2.5)
+  /// What passing a ribbon costs more, to any line and to one of an election; a line through the arrow of a client; two heads at one place; a client
+  /// without room for its words.
+  private static let surcharges = (ribbon: 1.2, voteUnderRibbon: 3.0, client: 3.0, merging: 2.5, wedgedClient: 12.0)
   /// What two heads at one place cost more where a reader counts them.
   private static let mergingOfCounted = 6.0
   /// In latencies: a line that passes so near to the end of another one seems to end there too.
@@ -133,7 +135,7 @@ private struct Tangle {
         weight: $0.isLostByChance || types[$0.type]?.count == 1 && $0.messageClass != .append
           ? 4 : elects($0) ? 2.5 : 1,
         isVote: $0.messageClass == .ask || $0.messageClass == .yes,
-        isCounted: story.showsGist && [.ask, .yes, .ok].contains($0.messageClass))
+        isCounted: story.isOfFans && [.ask, .yes, .ok].contains($0.messageClass))
     }
     meetings = lines.indices.flatMap { one in
       lines.indices[..<one].filter {
@@ -155,14 +157,20 @@ private struct Tangle {
     clients = order.map { node in
       story.localEvents.filter { $0.event.kind == .request && $0.event.node == node }.map { time($0.event.time) }
     }
-    hubs = LaneOrder.hubs(of: story.arrows)
+    hubs = story.hubs.isEmpty ? LaneOrder.hubs(of: story.arrows) : story.hubs
   }
 
   func cost(of order: [NodeID]) -> Double {
     let given = order.map { places[$0] ?? 0 }
     let swaps = given.indices.reduce(0) { sum, place in sum + given[..<place].count { $0 > given[place] } }
     let torn = LaneOrder.brokenSides(order, cuts.map(\.sides))
-    return cost(ofLinesIn: order) + Self.costs.swap * Double(swaps) + Self.costs.cut * Double(torn)
+    // Between close lanes, what a client asks for has room for its words only at the edge and beside a hub.
+    let wedged =
+      order.count > 6 && !hubs.isEmpty
+      ? order.indices.dropFirst().count { !clients[given[$0]].isEmpty && hubs.isDisjoint(with: order[($0 - 1)...$0]) }
+      : 0
+    return cost(ofLinesIn: order) + Self.surcharges.wedgedClient * Double(wedged) + Self.costs.swap * Double(swaps)
+      + Self.costs.cut * Double(torn)
   }
 
   private func cost(ofLinesIn order: [NodeID]) -> Double {

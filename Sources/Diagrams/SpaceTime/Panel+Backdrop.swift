@@ -88,6 +88,14 @@ extension Panel {
     }
   }
 
+  /// Shades the lane from whose place key messages are seen, from before its name on.
+  func shadeWitness(from start: Double, on canvas: inout Canvas) {
+    guard let lane = style.witness.map(axes.across) else { return }
+    let band = axes.rect(along: start, axes.time.end, across: lane - 11, lane + 11)
+    let shade = style.paper == canvas.theme.panel ? canvas.theme.paper : canvas.theme.panel
+    canvas.fill(.roundedRect(band, radius: 3), shade, Tag(.panel, style: "witness"), in: .ground)
+  }
+
   func drawBackdrop(on canvas: inout Canvas) {
     for layout in backdrop {
       let tag = Tag(.decoration, message: layout.arrow.message, style: "backdrop")

@@ -95,20 +95,33 @@ extension Panel {
     return ["\(arrow.type) ", ""].map { "\($0)\(entry), \(words(ofCommit: index))" }
   }
 
-  /// Below words that have had no room for it: "4 of 7" of the answer that completes a quorum, and once in a round "commit 1".
+  /// "4 of 7" for the answer that completes a quorum.
+  private func tally(of arrow: Arrow) -> String? {
+    tallies[arrow.message] ?? (completesQuorum(arrow) ? quorum(completedBy: arrow) : nil)
+  }
+
+  /// Its tally, or "to all" where it stands for more lines than are drawn; of a witness the subtitle says that.
+  func secondLine(of arrow: Arrow) -> String? {
+    tally(of: arrow) ?? (story.witness == nil && standsForBroadcast(arrow) ? "to all" : nil)
+  }
+
+  /// Below words that have had no room for it: their ``secondLine(of:)``, and once in a round "commit 1".
   func drawSecondLines(below labels: [LabelPlacer.Placement], with placer: inout LabelPlacer, on canvas: inout Canvas) {
     let said = labels.compactMap { label in
       arrows.first { $0.arrow.message == label.message }.map { (arrow: $0.arrow, text: label.text) }
     }
     var rounds = Set(said.filter { wordsWithCommit(of: $0.arrow).contains($0.text.string) }.map(\.arrow.departure))
+    var addressed = Set(said.filter { $0.text.string.hasSuffix(" to all") }.map(\.arrow.departure))
     for (arrow, first) in said where !first.string.contains(": ") {
-      let tally = tallies[arrow.message] ?? (completesQuorum(arrow) ? quorum(completedBy: arrow) : nil)
+      let tally = tally(of: arrow)
       let hasNews = !rounds.contains(arrow.departure) && !wordsWithCommit(of: arrow).isEmpty
-      guard let words = tally ?? (hasNews ? newCommit(in: arrow).map(words(ofCommit:)) : nil),
+      let news = hasNews && tally == nil ? newCommit(in: arrow).map(words(ofCommit:)) : nil
+      let isAddressed = addressed.contains(arrow.departure) || axes.orientation == .right
+      guard let words = tally ?? news ?? (isAddressed ? nil : secondLine(of: arrow)),
         let text = placer.place(words, asSecondLineOf: first, on: canvas)
       else { continue }
-      rounds.insert(arrow.departure)
-      let style = tally == nil ? "news of a commit" : "tally of \(arrow.messageClass.word)"
+      if news != nil { rounds.insert(arrow.departure) } else if tally == nil { addressed.insert(arrow.departure) }
+      let style = tally != nil ? "tally of \(arrow.messageClass.word)" : news != nil ? "news of a commit" : "to all"
       canvas.add(.text(legible(text, canvas.theme)), Tag(.label, style: style), in: .text)
     }
   }

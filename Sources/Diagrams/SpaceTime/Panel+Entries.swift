@@ -80,14 +80,16 @@ extension Panel {
       _ = place(commands[0], on: step.node, at: axes.point(step.at, step.node))
     }
     // Whoever gets it by a message that is left out would seem to have missed it.
-    for node in axes.lanes where !laden.contains(where: { $0.arrow.source == node }) {
-      guard let step = story.step(inWhich: node, storesTheSameAs: bringer.arrival),
-        story.commands(storedAt: step) == [first.text],
-        !laden.contains(where: { $0.arrow.arrival == step })
-      else { continue }
-      // Under the cross of a second try, it would seem to have come by that.
-      if arrows.contains(where: { $0.target == node && $0.isLost && $0.messageClass == .append }) { return [] }
-      _ = place(first.text, on: node, at: axes.point(step.at, node))
+    var known = Set(laden.map(\.arrow.arrival))
+    for (arrow, commands) in laden where !commands.isEmpty {
+      for node in axes.lanes where !laden.contains(where: { $0.arrow.source == node }) {
+        guard let step = story.step(inWhich: node, storesTheSameAs: arrow.arrival),
+          story.commands(storedAt: step) == commands, known.insert(step).inserted
+        else { continue }
+        // Under the cross of a second try, it would seem to have come by that.
+        if arrows.contains(where: { $0.target == node && $0.isLost && $0.messageClass == .append }) { return [] }
+        _ = place(commands[0], on: node, at: axes.point(step.at, node))
+      }
     }
     let words = "has \(first.text)"
     for node in axes.lanes

@@ -10,7 +10,9 @@ extension Panel {
   /// Whether it is the only line of a request that went to all, or one of a few beside such a line; or of a leader's first round, or a phase of a single decree, that has lines
   /// to only some of the lanes at which it arrives: nobody else would seem to be told.
   func standsForBroadcast(_ arrow: Arrow) -> Bool {
-    let isPhase = story.showsGist && !story.isDuel && story.dialect.capabilities.has(.decree) && !arrow.isAnswer
+    let isEntry = axes.orientation == .down && axes.lanes.count > 6 && arrow.messageClass == .append
+    let isPhase =
+      story.showsGist && !story.isDuel && (story.dialect.capabilities.has(.decree) || isEntry) && !arrow.isAnswer
     guard story.showsKeyMessages,
       isPhase || arrow.messageClass == .ask || story.isGreeting(arrow) && arrow.detail.isEmpty,
       arrow.fate == .received, story.facts.liars.isEmpty, story.timeline.nodes.count > 3
@@ -175,7 +177,9 @@ extension DrawnRun {
       else { return }
       let seen = answers.filter { ($0.target, $0.type) == (last.target, last.type) && $0.end <= last.end }.map(\.source)
       let crowns = facts.leaderships.contains { $0.node == last.target && $0.stretch.from == last.end }
-      if crowns || !Set(seen + [last.target]).isSuperset(of: quorum.members) { tallies[last.message] = tally }
+      if crowns || witness != nil || !Set(seen + [last.target]).isSuperset(of: quorum.members) {
+        tallies[last.message] = tally
+      }
     }
     return answers.reduce(into: ofQuorums) { $0[$1.message] = $0[$1.message] ?? tally(ofLone: $1, among: drawn) }
   }

@@ -389,9 +389,10 @@ extension Panel {
     guard stretch.provenance == .logged || isSilence, !stretch.isConcluded, !stretch.isUnproven else { return nil }
     let deed: (words: String, color: Color)
     switch stretch.condition {
-    // A remark in the margin stands right beside it.
+    // A remark in the margin stands right beside it, and no other cross could be meant.
     case .crashed
-    where story.showsGist && !style.quotesNotes && story.caption.callouts.contains { $0.at == stretch.from }:
+    where story.showsGist && !style.quotesNotes && !arrows.contains(where: \.arrow.isLost)
+      && story.caption.callouts.contains { $0.at == stretch.from }:
       return nil
     case .crashed: deed = (isSilence ? "falls silent" : "crashes", theme.fail)
     // The words on its handover stand there, or the discs of many steps.

@@ -105,7 +105,6 @@ extension Panel {
         let arrow = layout.arrow
         let values =
           (arrow.saysDetail || story.showsChains ? [arrow.detail] : []) + wordsWithCommit(of: arrow).suffix(1)
-          + Self.tersestToAll
         return arrow.message == placement.message
           && (values + [cargo(of: arrow), story.dialect.short(arrow.term)]).contains(placement.text.string)
       }
@@ -273,8 +272,18 @@ extension Panel {
         target: story.timeline.name(arrow.target), tellsLoss: tellsLoss, isEvident: isEvident,
         withTerm: style.labelsWithTerm && (!isPreVote || story.facts.isImported), carrying: cargo, in: story.dialect)
       // Among the requests of an enlargement a bare "x1" would not be known for an answer.
-      let whole = isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : withValue(words, of: arrow)
-      let toAll = standsForBroadcast(arrow) ? wordsToAll(of: arrow, whole.prefix(2).filter { $0 != cargo }) : []
+      var whole = isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : withValue(words, of: arrow)
+      // Where pills say the term, a request has one name in all rounds.
+      if axes.orientation == .down, story.showsGist, axes.hasManyLanes, arrow.messageClass == .ask,
+        !style.labelsWithTerm, !arrow.isLost
+      {
+        whole.removeAll { $0 == "\(arrow.short) \(story.dialect.short(arrow.term))" }
+      }
+      // The ribbons of a witness say the value, and its remarks call messages by their names.
+      if story.witness != nil { whole = whole.filter { $0.contains(arrow.type) } + [arrow.type] + whole.suffix(1) }
+      // Between the close lanes of a story, that stands on a second line.
+      let isToAll = standsForBroadcast(arrow) && (axes.orientation == .right || !axes.hasManyLanes)
+      let toAll = isToAll ? whole.prefix(2).filter { $0 != cargo }.map { $0 + " to all" } : []
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
         words: self.words(of: arrow, called: words[0], whereHeld: held) + self.words(ofDeposing: arrow)
@@ -287,26 +296,17 @@ extension Panel {
           messageClass: arrow.messageClass, type: arrow.type,
           traits: [
             tellsLoss, arrow.isUnread, arrow.isTelling, isEvident, decides || !decisiveWords.isEmpty, qualifies(arrow),
-            toAll.isEmpty, toAll.count > 2,
+            toAll.isEmpty,
           ],
           fan: cargo.isEmpty ? nil : fan(arrow)),
         name: cargo.isEmpty ? arrow.type : cargo, weight: pen.labelWeight,
         color: arrow.isTelling || tinted.contains(arrow.message) ? theme.ink : pen.color,
         need: need(of: arrow, carrying: cargo),
         twins: twins(of: arrow, carrying: cargo),
-        sides: !isLabelledGist ? (0, 3) : arrow.isAnswer ? (9, 0) : (0, 9), isOfReceiver: tally != nil)
+        sides: !isLabelledGist ? (0, 3) : arrow.isAnswer ? (9, 0) : (0, 9), isOfReceiver: tally != nil,
+        secondLine: axes.orientation == .down ? secondLine(of: arrow) : nil)
     }
   }
-
-  /// "RequestVote t2 to all"; of a single line between the close lanes of a story "asks all" at least.
-  private func wordsToAll(of arrow: Arrow, _ words: [String]) -> [String] {
-    let isAlone = arrows.count { $0.arrow.departure == arrow.departure } == 1
-    let mayBeTerse = axes.orientation == .down && arrow.messageClass == .ask && story.showsGist && isAlone
-    return words.map { $0 + " to all" } + (mayBeTerse ? ["\(arrow.short) to all"] + Self.tersestToAll : [])
-  }
-
-  /// They do not say what a message is called.
-  private static let tersestToAll = ["asks all", "to all"]
 
   private func need(of arrow: Arrow, carrying cargo: String) -> LabelPlacer.Need {
     if speaksForItself(arrow) || story.isDuel && arrow.isAnswer && !cargo.isEmpty { return .always }
@@ -405,6 +405,7 @@ extension Panel {
     }
     var bands =
       briefLeads + dotsOfVotes + preparedBands + timeoutBands + queueBands + [leaseBand?.rect].compactMap(\.self)
+    bands += quietStages.map(\.rect)
     bands += whiskers.flatMap { [$0.line.bounds.inset(by: -0.6)] + [$0.room].compactMap(\.self) }
     return pills.compactMap { $0.rect?.inset(by: -1) } + brackets + bars + folds + lines + bands + boxesOfChurn
   }

@@ -17,6 +17,8 @@ struct StageLabel {
 extension Panel {
   /// Half of a ribbon where no leader's stands beside it: many nodes have one, and lines and words need the room.
   static let ribbonOfStages = 6.8
+  /// Half of the band of a stage that has no ribbon.
+  static let quietStage = 5.0
   /// In pixels, with its outline.
   private static let largestHead = (length: 10.0, half: 4.5)
 
@@ -63,6 +65,26 @@ extension Panel {
   var stagedStretches: [(node: NodeID, stretch: Lane.Stretch)] {
     axes.lanes.flatMap { node in
       (lanes[node]?.stretches ?? []).compactMap { if case .staged = $0.condition { (node, $0) } else { nil } }
+    }
+  }
+
+  /// The stages that have no ribbon, as narrow bands under their lanes.
+  var quietStages: [(rect: Rect, stage: Stage)] {
+    guard story.witness != nil else { return [] }
+    return story.stages(on: axes.time, style, beside: arrows.map(\.arrow)).filter { !story.hasRibbon($0) }.compactMap {
+      guard let lane = lanes[$0.node], !lane.stretches.contains(where: \.condition.isRibbon) else { return nil }
+      let (from, to) = (axes.time.position(max($0.from, story.from)), axes.time.position(min($0.to, story.to)))
+      return (
+        axes.rect(
+          along: from, to, across: axes.across($0.node) - Self.quietStage, axes.across($0.node) + Self.quietStage), $0
+      )
+    }
+  }
+
+  func drawQuietStages(on canvas: inout Canvas) {
+    for (rect, stage) in quietStages {
+      let tag = Tag(.panel, node: story.timeline.name(stage.node), style: "stage")
+      canvas.fill(.rect(rect), stage.look.tintUnderLane(canvas.theme), tag, in: .band)
     }
   }
 
@@ -115,6 +137,9 @@ extension StateLook {
   /// In the colour of a candidate, one who only waits would seem to stand.
   fileprivate func tint(_ theme: Theme) -> Color { self == .probing ? theme.appendFill : fill(theme) }
 
+  /// Faint enough for the line of a lane to keep its contrast on it.
+  fileprivate func tintUnderLane(_ theme: Theme) -> Color { theme.paper.mixed(with: tint(theme), by: 0.9) }
+
   /// - Parameter name: nil in the legend.
   fileprivate func draw(
     ribbon rect: Rect, _ fill: Color, _ way: FigureOptions.Orientation, of name: String?, on canvas: inout Canvas
@@ -137,15 +162,29 @@ extension StateLook {
 }
 
 extension Legend {
+  /// Of the stages that are narrow bands.
+  private static func quietEntries(_ panels: [Panel]) -> [Page.LegendEntry] {
+    var named: Set<[String]> = []
+    return panels.flatMap(\.quietStages).map(\.stage).filter { named.insert($0.words).inserted }.map { stage in
+      Page.LegendEntry(words: stage.words[0], swatchWidth: 10) { canvas, point in
+        let band = Rect(center: point + Point(5, 0), width: 2 * Panel.quietStage, height: 15)
+        canvas.fill(.rect(band), stage.look.tintUnderLane(canvas.theme), Tag(.legend), in: .band)
+        canvas.stroke(
+          .line(point + Point(5, -7.5), point + Point(5, 7.5)), canvas.theme.rule, width: 1.5, Tag(.legend), in: .mark)
+      }
+    }
+  }
+
   /// Of the stages whose word stands in none of their ribbons.
   static func stageEntries(_ panels: [Panel]) -> [Page.LegendEntry] {
     var named = Set(panels.flatMap(\.stageLabels).filter { $0.text != $0.stretch.detail }.map(\.stretch.words))
-    return panels.flatMap(\.stagedStretches).compactMap { _, stretch in
-      guard case .staged(let look) = stretch.condition, named.insert(stretch.words).inserted else { return nil }
-      return Page.LegendEntry(words: stretch.words[0], swatchWidth: 14) { canvas, point in
-        let swatch = Rect(center: point + Point(7, 0), width: 14, height: 15)
-        look.draw(ribbon: swatch, look.tint(canvas.theme), .down, of: nil, on: &canvas)
+    return quietEntries(panels)
+      + panels.flatMap(\.stagedStretches).compactMap { _, stretch in
+        guard case .staged(let look) = stretch.condition, named.insert(stretch.words).inserted else { return nil }
+        return Page.LegendEntry(words: stretch.words[0], swatchWidth: 14) { canvas, point in
+          let swatch = Rect(center: point + Point(7, 0), width: 14, height: 15)
+          look.draw(ribbon: swatch, look.tint(canvas.theme), .down, of: nil, on: &canvas)
+        }
       }
-    }
   }
 }

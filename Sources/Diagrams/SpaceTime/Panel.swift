@@ -136,7 +136,7 @@ struct Panel {
     let lanes = Dictionary(
       uniqueKeysWithValues: axes.lanes.map { ($0, Lane($0, in: story, on: axes.time, tellsPower: tellsPower)) }
     )
-    .mapValues { $0.keeping(style, beside: arrows, in: story).staged(stages, on: axes.time) }
+    .mapValues { $0.keeping(style, beside: arrows, in: story).staged(stages.filter(story.hasRibbon), on: axes.time) }
     .mapValues { style.isOfPostMortem && story.facts.isImported ? $0.withDoubts(in: story, on: axes.time) : $0 }
     self.lanes = lanes
     walls = Panel.walls(story, axes)
@@ -205,6 +205,7 @@ struct Panel {
     drawWhiskers(on: &canvas)
     drawEnclosures(on: &canvas)
     drawWaits(on: &canvas)
+    drawQuietStages(on: &canvas)
     for cause in causesOfViolations + lies { drawCause(cause, on: &canvas) }
     for rival in rivals { drawTint(under: rival, canvas.theme.rivalTint, "second value", on: &canvas) }
     drawEvidence(on: &canvas)

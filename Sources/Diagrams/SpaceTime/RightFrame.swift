@@ -217,12 +217,7 @@ struct RightFrame {
       }
     }
     drawNames(axes, on: &canvas)
-    if let witness = style.witness {
-      let lane = axes.across(witness)
-      let band = axes.rect(along: 10, time.end, across: lane - 11, lane + 11)
-      let shade = style.paper == canvas.theme.panel ? canvas.theme.paper : canvas.theme.panel
-      canvas.fill(.roundedRect(band, radius: 3), shade, Tag(.panel, style: "witness"), in: .ground)
-    }
+    panel.shadeWitness(from: 10, on: &canvas)
     var boxes = (ticks?.draw(on: panel, &canvas) ?? []) + (client?.draw(above: panel, on: &canvas) ?? [])
     if let row = bystanders?.draw(at: bottom - 22, time, story, on: &canvas) { boxes.append(row) }
     panel.draw(on: &canvas, avoiding: boxes, with: discs, page) { [panel] discs, canvas in

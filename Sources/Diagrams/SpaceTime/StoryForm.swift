@@ -20,10 +20,6 @@ struct StoryForm {
   /// Of so many of a hundred fan-outs a message has to bear words; more where lanes have moved closer for the remarks, fewer
   /// in a gist, where most are answers that look like the one beside them.
   private static let leastLabelled = (usual: 75, narrow: 85, gist: 66)
-  /// Pixels between two remarks in the margin: a blank line where the plot is long enough, so that they are not read as one paragraph.
-  private static let betweenNotes = (usual: 17.0, least: 8.0)
-  /// A remark and its principle are short up to so many.
-  private static let mostLinesInMargin = 6
   /// Two rounds from all to all among four nodes have more messages, and some line is near the end of another in any case.
   private static let mostEasedAmongFour = 16
   /// Pixels between two lanes that the name of a message cannot have: ribbons, heads and air.
@@ -48,7 +44,12 @@ struct StoryForm {
     func chain() -> Scene? { options.enlargements && options.nodes.isEmpty ? thinned(whole.alongLongChain) : nil }
     if options.enlargements, let busy = story.withoutUpkeep, let scene = thinned(busy) ?? chain() { return scene }
     if options.enlargements, let scene = thinned(story.withoutListeners) { return scene }
-    return scene(of: story, in: whole, options, canvas, isForced: isForced) ?? chain()
+    if options.enlargements, let scene = thinned(story.asWitnessed) { return scene }
+    let few = options.enlargements ? story.withFewParticipants : nil
+    // A gist has been thinned already.
+    if !story.showsGist, let scene = thinned(few) { return scene }
+    return scene(of: story, in: whole, options, canvas, isForced: isForced) ?? (story.showsGist ? thinned(few) : nil)
+      ?? chain()
   }
 
   private static func scene(
@@ -58,7 +59,8 @@ struct StoryForm {
     let story = (options.enlargements ? begun.withoutShreddedEnd : nil) ?? begun
     if !isForced {
       let isCut = story.facts.cuts.contains { $0.stretch.from < story.to && $0.stretch.to > story.from }
-      guard story.nodes.count <= SpaceTimeFigure.mostStoryLanes, !isCut, !story.hasBurstOfRequests else { return nil }
+      let most = story.isOfFans ? SpaceTimeFigure.mostLanesOfFans : SpaceTimeFigure.mostStoryLanes
+      guard story.nodes.count <= most, !isCut, !story.hasBurstOfRequests else { return nil }
     }
     let callouts = SpaceTimeFigure.callouts(story, options).inOrderOfCrosses(in: story)
     var first: Scene?
@@ -102,7 +104,16 @@ struct StoryForm {
     let fans = panels.map { $0.fanOuts(labelledIn: scene.items) }
     let (labelled, all) = (fans.reduce(0) { $0 + $1.labelled }, fans.reduce(0) { $0 + $1.all })
     if plan.grid.hasMargin, story.nodes.count > 3 {
-      let least = story.showsGist ? Self.leastLabelled.gist : Self.leastLabelled.narrow
+      // Of many answers that look alike, one with words speaks for the others.
+      let isNamed = panels.allSatisfy {
+        $0.namesEveryType(in: scene.items) && $0.broadcasts(unlabelledIn: scene.items) == 0
+      }
+      if plan.order.count > SpaceTimeFigure.mostStoryLanes
+        || isNamed && story.isOfFans && story.timeline.nodes.count > 5
+      {
+        return isNamed
+      }
+      let least = story.isOfFans ? Self.leastLabelled.gist : Self.leastLabelled.narrow
       return labelled * 100 >= all * least && panels.allSatisfy { $0.namesEveryType(in: scene.items) }
     }
     // Time that runs right has no more room for the words of a few messages.
@@ -117,7 +128,7 @@ struct StoryForm {
     let drawn = Set(plan.columns.flatMap(\.arrows).map(\.message))
     let spared = story.showsKeyMessages ? whole.arrows.filter { !drawn.contains($0.message) } : []
     let way =
-      (spared.isEmpty ? "" : SpaceTimeFigure.gistReading)
+      (spared.isEmpty ? "" : story.reading(from: story.witness))
       + (plan.columns.count > 1 ? "Time runs down, and on in the second column." : "Time runs down.")
     let subtitle = SpaceTimeFigure.subtitle(story, options, direction: way)
     let top = page.drawHeader(SpaceTimeFigure.headline(story, options), subtitle, on: &canvas)
@@ -135,7 +146,7 @@ struct StoryForm {
     let pale = Set(panels.flatMap(\.backdrop).map(\.arrow.message))
     let leftOut = Legend.entry(
       counting: spared.filter { !pale.contains($0.message) },
-      besides: story.chosen == nil ? [] : leftOut(besideChainIn: panels), opening: "not drawn")
+      besides: story.chosen == nil || story.hub != nil ? [] : leftOut(besideChainIn: panels), opening: "not drawn")
     let bundle = [listeners?.legend(in: story)].compactMap(\.self)
     let backlog = story.showsKeyMessages ? 0 : story.repliesToBacklog.count { !drawn.contains($0.message) }
     let replies = Wording.count(backlog, "more reply", plural: "more replies", digits: true)
@@ -153,7 +164,8 @@ struct StoryForm {
 
   /// Those for which a gist has no lanes, although they have messages.
   private var listeners: Bystanders? {
-    story.showsGist ? Bystanders(Set(whole.nodes).subtracting(plan.order), below: plan.order, of: story) : nil
+    story.showsGist || story.hub != nil
+      ? Bystanders(Set(whole.nodes).subtracting(plan.order), below: plan.order, of: story) : nil
   }
 
   /// The nodes and the signs that the story of a ``LongChain`` leaves out.
@@ -199,7 +211,9 @@ struct StoryForm {
     var style = Panel.Style(
       paper: canvas.theme.paper, ribbon: Metrics.downRibbon, isOverview: false, labels: .all,
       labelsWithTerm: story.passesNumbersOn, quotesNotes: !grid.hasMargin)
-    if story.showsGist { style.backdrop = story.surplus(beside: column.arrows, on: order, time) }
+    style.witness = story.witness
+    style.backdrop =
+      story.showsGist ? story.surplus(beside: column.arrows, on: order, time) : story.toldOfWitness(on: order)
     let lastLane = axes.positions.last ?? firstLane
     let margin = story.stamps == nil ? 34 : Metrics.downNotesGap - 2
     let area = Rect(minX: Metrics.downAxis + left + 2, minY: start - 8, maxX: lastLane + margin, maxY: time.end + 6)
@@ -224,29 +238,32 @@ struct StoryForm {
     }
     // Names are cut alike in all columns: for the one whose lanes are closest.
     let slack = grid.hasMargin ? 0 : (shifts.reduce(0, max) - shift) / Double(max(order.count - 1, 1))
+    panel.shadeWitness(from: top, on: &canvas)
     drawNames(of: run, axes, top, slack: slack, on: &canvas)
     let own = Discs.each(of: grid.hasMargin ? [] : callouts).filter {
       $0.at >= run.from && ($0.at < run.to || run.to == story.to)
     }
     let x = grid.columns == 1 ? options.width - 28 : lastLane + 28
-    let notes = grid.hasMargin ? sideNotes(callouts, panel, page, x: lastLane + Metrics.downNotesGap, canvas) : []
+    let notes = SideNotes(
+      grid.hasMargin ? callouts : [], of: story, beside: panel, page, x: lastLane + Metrics.downNotesGap, canvas)
     let phases = Phases(of: run)?.draw(from: Metrics.downAxis + left + 4, time, .down, on: &canvas) ?? []
     // A disc may stand a little beyond the end of the plot, but not on a band.
     let band = own.isEmpty ? [] : [ends.band(below: panel)].compactMap(\.self)
-    let bundle = listeners?.draw(atX: Metrics.downAxis + left + 30, baseline: top + 16, time, on: &canvas)
+    let inset = phases.isEmpty ? 30 : Phases.breadth + 26
+    let bundle = listeners?.draw(atX: Metrics.downAxis + left + inset, baseline: top + 16, time, on: &canvas)
     var lowest = 0.0
     panel.draw(
-      on: &canvas, avoiding: phases + band + [bundle].compactMap(\.self) + notes.flatMap(\.ties), with: own, page
+      on: &canvas, avoiding: phases + band + [bundle].compactMap(\.self) + notes.ties, with: own, page
     ) { [panel] discs, canvas in
       let boxes = drawDiscs(discs, at: x, beside: panel, page, on: &canvas)
       lowest = boxes.map(\.center.y).max() ?? 0
       return boxes
     }
     panel.drawAxis(at: Metrics.downAxis + left, on: &canvas)
-    draw(notes, page, on: &canvas)
+    notes.draw(page, on: &canvas)
     let end = ends.draw(at: panel, isFirst: index == 0, isLast: index == plan.columns.count - 1, on: &canvas)
     // Several discs at the end of the run reach below its last instant.
-    return (panel, max(end, notes.last?.bottom ?? 0, lowest - 2))
+    return (panel, max(end, notes.bottom, lowest - 2))
   }
 
   /// What the first of many lanes, or that of a transaction, moves to the right, so that the words of its clients have room beside the axis.
@@ -296,102 +313,6 @@ struct StoryForm {
   }
 
   // MARK: Remarks
-
-  /// A remark beside the plot: its lines, and what ties it to its instant.
-  private struct SideNote {
-    let lines: [[TextRun]]
-    let principle: [[TextRun]]
-    let position: Point
-    let tie: [Point]
-    /// Whether the tie points to a cross, and has its colour.
-    let tellsLoss: Bool
-
-    /// Boxes of the parts of the tie.
-    var ties: [Rect] {
-      zip(tie, tie.dropFirst()).map { Segment($0, $1).bounds.inset(by: -1) }
-    }
-    var bottom: Double { position.y + Double(lines.count + principle.count - 1) * Metrics.noteLeading + 4 }
-    var isBent: Bool { tie.count > 2 }
-  }
-
-  /// The remarks of the margin; those of one instant are one paragraph. A principle stands where it bends no tie, and makes the picture hardly longer;
-  /// one that is an aside only where it moves no remark.
-  private func sideNotes(
-    _ callouts: [Callout], _ panel: Panel, _ page: Page, x: Double, _ canvas: Canvas
-  ) -> [SideNote] {
-    let callouts = paragraphs(of: callouts, panel)
-    let texts = callouts.map { page.lines(of: $0.text, width: page.right - x, canvas: canvas) }
-    func notes(with principles: [Int: String]) -> [SideNote] {
-      let below = callouts.indices.map {
-        page.lines(ofPrinciple: principles[$0], width: page.right - x, canvas: canvas)
-      }
-      return Self.stacked(callouts, texts, below, beside: panel, x: x)
-    }
-    let plain = notes(with: [:])
-    let rule = Principles(of: story)
-    let lowest = max(plain.last?.bottom ?? 0, panel.axes.time.end) + (rule.areAside ? 1 : 5) * Metrics.noteLeading
-    let principles = rule.chosen(for: callouts) { index, principle in
-      texts[index].count + page.lines(ofPrinciple: principle, width: page.right - x, canvas: canvas).count
-        <= Self.mostLinesInMargin
-    } where: { principles in
-      zip(notes(with: principles), plain).allSatisfy {
-        (rule.areAside ? $0.position == $1.position : !$0.isBent || $0.tie == $1.tie) && $0.bottom <= lowest
-      }
-    }
-    return notes(with: principles)
-  }
-
-  /// Remarks in a column at the height of their instants. Where they crowd each other they move up, as far as a straight tie still meets
-  /// one of their lines; beyond that they make way downwards, and are tied by an elbow.
-  private static func stacked(
-    _ callouts: [Callout], _ texts: [[[TextRun]]], _ principles: [[[TextRun]]], beside panel: Panel, x: Double
-  ) -> [SideNote] {
-    let anchors = callouts.map(panel.place)
-    let heights = zip(texts, principles).map { Double($0.count + $1.count) * Metrics.noteLeading }
-    let spare = (panel.axes.time.end - panel.axes.time.start - heights.reduce(0, +)) / Double(max(heights.count, 1))
-    let between = min(max(spare, Self.betweenNotes.least), Self.betweenNotes.usual)
-    let reaches = texts.map { Double($0.count - 1) * Metrics.noteLeading }
-    var wishes = anchors
-    for index in wishes.indices.dropLast().reversed() {
-      // By whole lines, so that no tie points between two.
-      let lack = anchors[index] + heights[index] + between - wishes[index + 1]
-      let lines = max((lack - 2) / Metrics.noteLeading, 0).rounded(.up)
-      wishes[index] -= min(lines * Metrics.noteLeading, reaches[index])
-    }
-    let levels = Intervals.spread(wishes, lengths: heights.map { $0 + between }, from: panel.axes.time.start - 9)
-    return texts.indices.map { index in
-      let (anchor, level) = (anchors[index], levels[index])
-      let nearest = min(max(anchor, level), level + reaches[index])
-      let tie =
-        abs(nearest - anchor) < 5
-        ? [Point(x - 22, anchor), Point(x - 7, anchor)]
-        : [Point(x - 28, anchor), Point(x - 22, anchor), Point(x - 13, nearest), Point(x - 7, nearest)]
-      return SideNote(
-        lines: texts[index], principle: principles[index], position: Point(x, level + 4), tie: tie,
-        tellsLoss: callouts[index].tellsLoss)
-    }
-  }
-
-  /// The remarks from top to bottom; those whose ties could not be told apart are joined, but for the author’s, which need not be sentences.
-  private func paragraphs(of callouts: [Callout], _ panel: Panel) -> [Callout] {
-    let places = callouts.map(panel.place)
-    return callouts.indices.sorted { (places[$0], $0) < (places[$1], $1) }.reduce(into: []) { joined, index in
-      let callout = callouts[index]
-      guard story.showsGist, let last = joined.last, last.tellsLoss == callout.tellsLoss,
-        !last.isAuthors, !callout.isAuthors,
-        places[index] - panel.place(of: last) < Metrics.noteLeading * 0.75
-      else { return joined.append(callout) }
-      joined[joined.count - 1].append(callout)
-    }
-  }
-
-  private func draw(_ notes: [SideNote], _ page: Page, on canvas: inout Canvas) {
-    for note in notes {
-      let color = note.tellsLoss ? canvas.theme.fail : canvas.theme.rule
-      canvas.stroke(.polyline(note.tie), color, width: note.tellsLoss ? 1.5 : 1, Tag(.connector), in: .lane)
-      page.draw(note: note.lines, principle: note.principle, at: note.position, on: &canvas)
-    }
-  }
 
   /// Discs in a column, each at its instant, or below the one before and tied to its instant. Returns what labels keep off.
   private func drawDiscs(

@@ -53,36 +53,39 @@ struct StoryPlan {
   /// A gist that falls into more pieces is better seen in a strip; the bands for a prelude and an epilogue are among its folds.
   private static let mostFolds = (all: 8, gist: 4)
   /// The handicap of a gist whose remarks stand below it.
-  private static let remarksBelow = 22.0
-  /// The bold lines of an election are what a reader follows.
-  private static let voteCosts = LaneOrder.VoteCosts(crossing: 2, passing: 0.5, merging: 5)
+  private static let remarksBelow = 40.0
   /// The tilts that are tried for a gist, with their handicaps. Between close lanes few messages need to be steep to stand apart.
   private static let gistTilts = (
     ofMany: [(21.5, 0.0), (tilts.most, 0)], ofFew: [(tilts.most, 0.0), (30, 1), (36, 2), (42, 3), (48, 4)]
   )
+  /// In pixels, for a usual latency.
+  private static let leastFallOfMany = 58.0
+  /// The remarks on a witness are long, and its messages arrive together: so much of its fall counts.
+  private static let fallOfWitness = 0.55
   /// Up to this height a gist is stretched.
   private static let usualHeight = 780.0
   /// Up to this many messages a round is drawn twice or three times rather than folded.
   static let few = 24
   private static let margin = 17.0
-  /// Between lanes that are closer than this, words have no room.
-  private static let leastGapBesideRemarks = (usual: 65.0, gist: 63.0)
+  /// Between lanes that are closer than this on average, words have no room. Among many lanes they stand in the wider gaps beside a hub.
+  private static let leastGapBesideRemarks = (usual: 65.0, gist: 63.0, ofMany: 44.0)
 
   /// The ways in which the story may fit the page, the best first.
   ///
   /// - Parameter isForced: whether the last way is one that always works, however flat or long.
   static func ways(for story: DrawnRun, _ options: FigureOptions, hasRemarks: Bool, isForced: Bool) -> [Way] {
-    let (single, two) = grids(for: story, width: options.width, hasRemarks: hasRemarks)
+    let (single, two) = grids(for: story, width: options.width, hasRemarks: hasRemarks, isForced: isForced)
+    guard !single.isEmpty else { return [] }
     let tall = single.map { grid in
       var grid = grid
       grid.height = 1_500
       return grid
     }
     let given = LaneOrder.arranged(story.nodes, cuts: story.facts.cuts.map(\.sides))
-    let orders = story.showsGist ? gists(of: story, given, isFixed: !options.nodes.isEmpty) : []
+    let orders = Arrangement.all(for: story, given, isFixed: !options.nodes.isEmpty)
     let backlog = options.gist ? story.repliesToBacklog : []
     let all =
-      orders.first?.folding ?? story.chosen.map(Folding.init(gist:))
+      (orders.first?.lines ?? story.chosen).map(Folding.init(gist:))
       ?? Folding(story, minimumRepeats: 1, sparing: backlog)
     guard
       let order = orders.first?.order ?? order(for: all.arrows, in: story, given)
@@ -99,15 +102,18 @@ struct StoryPlan {
     let spare = story.showsKeyMessages ? nil : Folding(story, minimumRepeats: 3, sparing: backlog)
     var ways = spare.flatMap { $0.arrows.count <= few ? [way($0, single[0])] : nil } ?? []
     // A long duel among many is a thicket, and has a strip of its own.
-    let most = story.isDuel && order.count > 4 ? few * 3 / 2 : SpaceTimeFigure.mostStoryArrows
+    // So has a start in many phases.
+    let isInPhases = order.count > 5 && story.showsGist && story.dialect.milestones.contains(where: \.isJoined)
+    let most = story.isDuel && order.count > 4 || isInPhases ? few * 3 / 2 : SpaceTimeFigure.mostStoryArrows
     guard all.arrows.count <= (isForced ? SpaceTimeFigure.mostArrows : most) else { return ways }
-    if story.showsGist, !all.arrows.isEmpty {
+    if story.isOfFans, !all.arrows.isEmpty {
       ways = single.flatMap { self.ways(for: story, orders, $0, hasRemarks: hasRemarks) }.sorted {
         $0.handicap < $1.handicap
       }
     } else {
       ways += single.map { way(all, $0) }
     }
+    guard isForced || order.count <= SpaceTimeFigure.mostStoryLanes else { return ways }
     return ways + (two + tall).map { way(all, $0) } + (isForced ? [way(all, tall[tall.count - 1], tilt: 5)] : [])
   }
 
@@ -133,70 +139,12 @@ struct StoryPlan {
     return isTangle && CausalChains.apply(to: story) ? nil : order
   }
 
-  /// An order of the lanes with what it is worse than the best one, and the gist that goes with it.
-  private typealias Arrangement = (order: [NodeID], excess: Double, folding: Folding)
-
-  private static func gists(of story: DrawnRun, _ given: [NodeID], isFixed: Bool) -> [Arrangement] {
-    func gist(_ refusal: Gist.Refusal) -> [Arrow] {
-      let gist = Gist(of: story, refusal: refusal, sparesGreetings: true)
-      // A heartbeat that nobody misses is not worth two tears.
-      let harmless = gist.exchanges.filter { story.showsIncidents && story.withoutHarmlessLosses($0) == nil }
-      let spared = Set(harmless.flatMap(\.arrows))
-      return gist.arrows.filter { !spared.contains($0) && given.contains($0.source) && given.contains($0.target) }
-    }
-    let arrows = gist(.omitted)
-    func orders(without spared: Set<Arrow>) -> [(order: [NodeID], excess: Double)] {
-      let arrows = arrows.filter { !spared.contains($0) }
-      return isFixed ? [(given, 0)] : LaneOrder.choices(for: story, given, arrows: arrows, votes: voteCosts)
-    }
-    var (spared, choices) = (Set<Arrow>(), orders(without: []))
-    // Of a single ballot, a reader holds the two broadcasts against each other.
-    let isOneBallot = story.dialect.capabilities.has(.decree) && story.facts.elections.count == 1
-    let maySpare = story.nodes.count > 5 && !isOneBallot || arrows.count > 2 * few
-    let idle = maySpare ? idleRequests(among: arrows, in: story) : []
-    let knots = idle.isEmpty ? 0 : LaneOrder.knots(of: arrows, in: story, choices[0].order)
-    if knots > 0 {
-      // A node whose request is spared seems not to be asked: that has to be worth more than one crossing.
-      let fewer = orders(without: idle)
-      let left = LaneOrder.knots(of: arrows.filter { !idle.contains($0) }, in: story, fewer[0].order)
-      if knots > left + 1 { (spared, choices) = (idle, fewer) }
-    }
-    let hasLateVote = arrows.contains { vote in
-      vote.messageClass == .yes
-        && story.facts.leaderships.contains { $0.node == vote.target && $0.stretch.from < vote.end }
-    }
-    return choices.prefix(arrows.count <= few ? choices.count : 5).map { order, excess in
-      // Among six nodes and more an empty first round would cut a late vote: it is shown to the lanes beside its leader.
-      func isFar(_ arrow: Arrow) -> Bool {
-        story.nodes.count > 5 && hasLateVote && arrow.detail.isEmpty && story.isGreeting(arrow)
-          && !arrows.contains { $0.departure == arrow.arrival } && !story.endsCandidacy(arrow)
-          && abs((order.firstIndex(of: arrow.source) ?? 0) - (order.firstIndex(of: arrow.target) ?? 0)) > 1
-      }
-      return (order, excess, Folding(gist: gist(.nearest(among: order)).filter { !spared.contains($0) && !isFar($0) }))
-    }
-  }
-
-  /// The requests for votes, or to accept a single value, that have no answer among `arrows` and end no ribbon, of broadcasts that have some.
-  private static func idleRequests(among arrows: [Arrow], in story: DrawnRun) -> Set<Arrow> {
-    let hasOneValue = story.dialect.capabilities.has(.decree)
-    let asks = arrows.filter {
-      ($0.messageClass == .ask || hasOneValue && $0.messageClass == .append) && $0.fate == .received
-    }
-    let answered = asks.filter { ask in arrows.contains { $0.source == ask.target && $0.start == ask.end } }
-    // In a long duel, the first to arrive speaks for a broadcast that comes to nothing.
-    let isLong = arrows.count > 2 * few
-    return Set(asks).subtracting(answered).filter { ask in
-      (answered.contains { $0.departure == ask.departure }
-        || isLong && asks.contains { $0.departure == ask.departure && $0.end < ask.end })
-        && !story.deposes(ask) && !story.endsCandidacy(ask)
-    }
-  }
-
   /// The few most promising ways for a gist on one grid: each order of the lanes at each tilt.
   private static func ways(for story: DrawnRun, _ orders: [Arrangement], _ grid: Grid, hasRemarks: Bool) -> [Way] {
     let isSecondChoice = hasRemarks && !grid.hasMargin
     var ways: [Way] = []
-    for (order, excess, folding) in orders {
+    for arrangement in orders {
+      let (order, excess, folding) = (arrangement.order, arrangement.excess, Folding(gist: arrangement.lines))
       var scale = 0.0
       for (tilt, handicap) in folding.arrows.count <= few ? gistTilts.ofFew : gistTilts.ofMany {
         var grid = grid
@@ -206,25 +154,32 @@ struct StoryPlan {
           plan.scale > scale * 1.05
         else { continue }
         scale = plan.scale
+        // Where time runs right, so many lanes have more room than in a flat story.
+        if order.count > SpaceTimeFigure.mostStoryLanes, grid.hasMargin, plan.fall < leastFallOfMany { continue }
         // Among many lanes the real layout tells more than the estimate for an order.
-        let cost = handicap + (order.count > 4 ? 0.4 : 0.7) * excess + StoryFlaws.cost(ofFall: plan.fall)
+        let cost =
+          handicap + (order.count > 4 ? 0.4 : 0.7) * excess
+          + StoryFlaws.cost(ofFall: plan.fall * (story.witness == nil ? 1 : fallOfWitness))
         ways.append(Way(handicap: cost + (isSecondChoice ? remarksBelow : 0)) { plan })
       }
     }
     // A layout of many messages takes long.
-    let most = isSecondChoice ? 3 : orders[0].folding.arrows.count <= few ? 13 : 7
+    let most = isSecondChoice ? 3 : orders[0].lines.count <= few ? 13 : 7
     return Array(ways.sorted { $0.handicap < $1.handicap }.prefix(most))
   }
 
   /// The grids of one column, that with remarks beside the lanes first; and that of two columns, where lanes are few enough.
-  private static func grids(for story: DrawnRun, width: Double, hasRemarks: Bool) -> (single: [Grid], two: [Grid]) {
+  private static func grids(for story: DrawnRun, width: Double, hasRemarks: Bool, isForced: Bool) -> (
+    single: [Grid], two: [Grid]
+  ) {
     let lanes = story.nodes.count
     func gap(_ room: Double) -> Double { room / Double(max(lanes - 1, 1)) }
     // Many lanes move closer to the axis, and to each other, to leave the remarks their place.
     let inset = Phases(of: story) == nil ? 0 : Phases.breadth
-    let first = Metrics.downFirstLane - (story.showsGist ? 20 : lanes > 3 ? 10 : 0) + inset
-    let margin = story.showsGist ? (lanes > 5 ? 218.0 : 232) : 262
-    let least = story.showsGist ? leastGapBesideRemarks.gist : leastGapBesideRemarks.usual
+    let first = Metrics.downFirstLane - (story.isOfFans ? 20 : lanes > 3 ? 10 : 0) + inset
+    let margin = story.isOfFans ? (lanes > 5 ? 218.0 : 232) : 262
+    let gaps = leastGapBesideRemarks
+    let least = !story.isOfFans ? gaps.usual : lanes > 6 ? gaps.ofMany : gaps.gist
     let narrow = max(gap(width - first - margin), min(least, gap(width - first - 208)))
     let besideRemarks = Grid(
       columns: 1, hasMargin: true, firstLane: first,
@@ -236,8 +191,11 @@ struct StoryPlan {
       columns: 2, hasMargin: false, firstLane: wide.firstLane, laneGap: gap(width / 2 - wide.firstLane - 40),
       height: 1_050)
     let hasMargin = hasRemarks && width >= 620 && besideRemarks.laneGap >= least
+    // With their remarks below, so many lanes are better read where time runs right.
+    let isWideWanted = isForced || lanes <= SpaceTimeFigure.mostStoryLanes
     return (
-      (hasMargin ? [besideRemarks] : []) + (hasMargin && lanes <= 3 ? [] : [wide]), two.laneGap >= 95 ? [two] : []
+      (hasMargin ? [besideRemarks] : []) + (hasMargin && lanes <= 3 || !isWideWanted ? [] : [wide]),
+      two.laneGap >= 95 && isWideWanted ? [two] : []
     )
   }
 
@@ -287,9 +245,9 @@ struct StoryPlan {
     let (least, usual) = (scale(at: leastTilt), scale(at: Self.tilts.most))
     let ofFew = story.nodes.count > 3 ? Self.tilts.mostOfFewInFans : Self.tilts.mostOfFew
     let most = folding.arrows.count <= Self.few ? ofFew : Self.tilts.most
-    var scale = story.showsGist ? scale(at: grid.tilt) : min(max(scale(at: Self.tilts.usual), apart), scale(at: most))
-    if grid.hasMargin, !story.showsGist { scale = Self.stretched(scale, besideRemarksOf: whole) }
-    if !story.showsGist, story.timeline.nodes.count > 3, folding.arrows.count <= Self.few {
+    var scale = story.isOfFans ? scale(at: grid.tilt) : min(max(scale(at: Self.tilts.usual), apart), scale(at: most))
+    if grid.hasMargin, !story.isOfFans { scale = Self.stretched(scale, besideRemarksOf: whole) }
+    if !story.isOfFans, story.timeline.nodes.count > 3, folding.arrows.count <= Self.few {
       scale = max(
         scale, Self.roomy(whole, upTo: usual * (grid.laneGap < 90 ? Self.mostStretch.close : Self.mostStretch.wide)))
     }
@@ -301,7 +259,7 @@ struct StoryPlan {
     while true {
       let columns = grid.columns == 1 ? [whole] : Self.halves(of: whole, folding, scale: scale)
       let maps = columns.map { TimeMap($0.time, scale: scale, start: 0) }
-      let height = story.showsGist && scale > usual ? Self.usualHeight : grid.height
+      let height = story.isOfFans && scale > usual ? Self.usualHeight : grid.height
       let fits = maps.allSatisfy { $0.end <= height && $0.folds.count <= mostFolds }
       if fits && columns.count == grid.columns || takesAnyHeight && scale <= least {
         (self.grid, self.order, self.columns, self.scale) = (grid, order, columns, scale)
@@ -418,7 +376,7 @@ struct StoryPlan {
 
   /// The pixels between neighbouring lanes. In a gist, the gaps beside a node that broadcasts are wider.
   static func gaps(between order: [NodeID], in story: DrawnRun, mean: Double) -> [Double] {
-    let shares = LaneOrder.gaps(between: order, hubs: story.showsGist ? LaneOrder.hubs(of: story.arrows) : [])
+    let shares = LaneOrder.gaps(between: order, hubs: story.hubs)
     return shares.map { $0 * (Double(shares.count) / shares.reduce(0, +)) * mean }
   }
 

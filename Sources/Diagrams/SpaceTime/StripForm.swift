@@ -103,10 +103,10 @@ struct StripForm {
       of: whole)
   }
 
-  /// For the subtitle: that there are key messages only, and from whose place they are seen.
+  /// For the subtitle; empty unless there are key messages only.
   private func reading(from witness: NodeID?) -> String {
     guard story.showsKeyMessages || story.showsDecisive && zooms.isEmpty, !leftOut.isEmpty else { return "" }
-    return witness.map { "Key messages only, \(story.viewpoint(of: $0)). " } ?? SpaceTimeFigure.gistReading
+    return story.reading(from: witness)
   }
 
   /// What the overview leaves out is drawn all the same when the enlargement shows it.

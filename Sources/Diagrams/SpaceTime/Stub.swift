@@ -51,7 +51,8 @@ extension Panel {
   /// Among key messages with words: for the decisions, commits, steps and lines whose causes have no line. None where stages say what
   /// nodes wait for, or the ribbon of a change of view.
   func stubs(by layouter: ArrowLayouter) -> [Stub] {
-    guard story.showsChains, style.labels == .all, story.coins == nil, stagedStretches.isEmpty else { return [] }
+    guard story.showsChains, style.labels == .all, story.coins == nil, stagedStretches.isEmpty, quietStages.isEmpty
+    else { return [] }
     let causality = Causality(story)
     var known = Set((arrows + backdrop).map(\.arrow.message))
     let signs = marks.filter { [.decision, .commit].contains($0.kind) || $0.isMilestone }

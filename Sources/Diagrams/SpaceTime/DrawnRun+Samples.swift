@@ -1,0 +1,98 @@
+import Facts
+import Telling
+import Timelines
+
+// Where many nodes go through the same steps, a story follows one of them, or a few.
+
+extension DrawnRun {
+  /// The run as its ``CausalChains/witness`` sees it: the messages which that node counts, the broadcast that sets them off, and its
+  /// stages. Nil where there is no such node, or where something goes wrong: that may be another node's story.
+  var asWitnessed: DrawnRun? {
+    guard mayRearrange, CausalChains.apply(to: self), facts.faults.isEmpty, facts.liars.isEmpty,
+      facts.violations.isEmpty,
+      facts.notes.isEmpty, coins == nil, facts.requests.count == 1, !arrows.contains(where: \.isLost)
+    else { return nil }
+    let chains = CausalChains(in: self)
+    guard let witness = chains.witness else { return nil }
+    let heard = chains.toldSteps.filter { $0.node == witness }.flatMap(chains.chain)
+    let opening = heard.filter { chains.round(of: $0).isEmpty }.flatMap { first in
+      chains.sequel(of: first.departure).filter { $0.type == first.type }
+    }
+    let lines = Array(Set(heard + opening)).inOrderOfSending
+    let ends = Set(lines.flatMap { [$0.departure, $0.arrival] })
+    // The last node to decide does as the witness has.
+    let steps = told.compactMap(chains.step).filter { step in
+      !facts.decided.contains { $0.node == step.node && $0.at == step.at }
+    }
+    guard lines.count <= CausalChains.crowd, chains.witness(of: lines) == witness, steps.allSatisfy(ends.contains)
+    else {
+      return nil
+    }
+    // The first line of what it is said to send arrives in the picture.
+    let sent = steps.filter { $0.node == witness }.compactMap { chains.causality.sent[$0]?.map(\.end).min() }
+    let last = (lines.map(\.end) + sent + told.map(\.at) + drawnInstants.filter { $0 < to }).reduce(from, max)
+    var story = part(from: from, to: min(last + Elapsed(microseconds: typicalLatency.microseconds / 4), to))
+    (story.showsChains, story.chosen, story.witness) = (true, lines, witness)
+    return story
+  }
+
+  /// One line of each broadcast that a remark has its ``witness`` send and that has none: that which crosses the fewest.
+  func toldOfWitness(on lanes: [NodeID]) -> [Arrow] {
+    guard let witness, let lines = chosen else { return [] }
+    let knots = Knots(on: lanes, of: self)
+    func cost(_ arrow: Arrow) -> (Int, Int) { (knots.count(of: [arrow], beside: lines), abs(lanes.way(of: arrow))) }
+    let steps = Set(told.filter { $0.node == witness }.map(\.at)).subtracting(
+      lines.filter { $0.source == witness }.map(\.start))
+    return steps.sorted().compactMap { at in
+      arrows.filter { $0.source == witness && $0.start == at && $0.end <= to }.min { cost($0) < cost($1) }
+    }
+  }
+
+  /// A run in which one node asks all others alike, round after round, on its lane and those of a few others: those of its remarks, and
+  /// those whose answers it has waited for longest. Nil where its messages are few, where anything goes wrong but at that node, or where not two lanes are spared.
+  var withFewParticipants: DrawnRun? {
+    guard mayRearrange, !facts.hasRoles, facts.cuts.isEmpty, facts.liars.isEmpty, facts.violations.isEmpty,
+      facts.transaction?.refuser == nil,
+      (StoryPlan.few + 1...2 * SpaceTimeFigure.mostStoryArrows).contains(arrows.count),
+      !arrows.contains(where: { $0.isLostByChance || $0.isDuplicate }), Set(facts.decided.map(\.value)).count == 1,
+      Set(facts.decided.map(\.node)).count == timeline.nodes.count,
+      let hub = showsGist
+        ? facts.transaction?.manager
+        : nodes.first(where: { node in arrows.allSatisfy { $0.source == node || $0.target == node } }),
+      facts.outages.allSatisfy({ $0.node == hub })
+    else { return nil }
+    let (causality, remarks) = (Causality(self), caption.callouts.filter { contains($0.at) })
+    let causes = arrows.filter { arrow in
+      causality.changesReceiver(arrow) && remarks.contains { $0.at == arrow.end }
+        || arrow.target == hub && causality.sent[arrow.arrival]?.count ?? 0 > 1
+    }
+    let named = nodes.filter { node in remarks.contains { $0.node == node || $0.text.names(timeline.name(node)) } }
+    let needed = Set(
+      causes.flatMap { [$0.source, $0.target] } + [hub] + named + facts.requests.flatMap(\.attempts).map(\.node)
+        + facts.notes.compactMap(\.node))
+    let count = max(needed.count, min(5, nodes.count - 2))
+    guard count <= nodes.count - 2 else { return nil }
+    var story = narrowed(
+      to: Array((nodes.filter(needed.contains) + nodes.filter { !needed.contains($0) }).prefix(count)))
+    story.hub = hub
+    if !showsGist {
+      let lines = arrows.filter { story.nodes.contains($0.source) && story.nodes.contains($0.target) }
+      (story.showsChains, story.chosen) = (true, lines)
+    }
+    return story
+  }
+
+  /// Beside a witness, the stages of the others are narrow bands: its lines have to pass them.
+  func hasRibbon(_ stage: Stage) -> Bool { witness ?? stage.node == stage.node }
+
+  /// Whether its story is of a few broadcasts and what comes back, so that several orders and scales are tried for it.
+  var isOfFans: Bool { showsGist || witness != nil || hub != nil }
+
+  /// The nodes beside whose lanes a story leaves more room: most lines and words are there.
+  var hubs: Set<NodeID> {
+    if let witness { return Set([witness] + (chosen ?? []).prefix(nodes.count > 7 ? 0 : 1).map(\.source)) }
+    if let hub { return [hub] }
+    if nodes.count > 6, let manager = facts.transaction?.manager { return [manager] }
+    return showsGist ? LaneOrder.hubs(of: arrows) : []
+  }
+}

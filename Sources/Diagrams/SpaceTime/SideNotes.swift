@@ -1,0 +1,114 @@
+import Scenes
+import Telling
+import Timelines
+
+/// The remarks in the margin of a story, each at the height of its instant.
+struct SideNotes {
+  /// A remark beside the plot: its lines, and what ties it to its instant.
+  private struct Note {
+    let lines: [[TextRun]]
+    let principle: [[TextRun]]
+    let position: Point
+    let tie: [Point]
+    /// Whether the tie points to a cross, and has its colour.
+    let tellsLoss: Bool
+
+    /// Boxes of the parts of the tie.
+    var ties: [Rect] {
+      zip(tie, tie.dropFirst()).map { Segment($0, $1).bounds.inset(by: -1) }
+    }
+    var bottom: Double { position.y + Double(lines.count + principle.count - 1) * Metrics.noteLeading + 4 }
+    var isBent: Bool { tie.count > 2 }
+  }
+
+  private let notes: [Note]
+
+  /// Pixels between two remarks in the margin: a blank line where the plot is long enough, so that they are not read as one paragraph.
+  private static let betweenNotes = (usual: 17.0, least: 8.0)
+  /// A remark and its principle are short up to so many.
+  private static let mostLinesInMargin = 6
+
+  /// Boxes of the lines that tie them to their instants.
+  var ties: [Rect] { notes.flatMap(\.ties) }
+  /// Zero where there are none.
+  var bottom: Double { notes.last?.bottom ?? 0 }
+
+  /// Those of one instant are one paragraph. A principle stands where it bends no tie, and makes the picture hardly longer;
+  /// one that is an aside only where it moves no remark.
+  init(_ callouts: [Callout], of story: DrawnRun, beside panel: Panel, _ page: Page, x: Double, _ canvas: Canvas) {
+    let callouts = Self.paragraphs(of: callouts, panel)
+    let texts = callouts.map { page.lines(of: $0.text, width: page.right - x, canvas: canvas) }
+    func notes(with principles: [Int: String]) -> [Note] {
+      let below = callouts.indices.map {
+        page.lines(ofPrinciple: principles[$0], width: page.right - x, canvas: canvas)
+      }
+      return Self.stacked(callouts, texts, below, beside: panel, x: x)
+    }
+    let plain = notes(with: [:])
+    let rule = Principles(of: story)
+    // Remarks that reach below the plot as they are get no longer.
+    let (bottom, end) = (plain.last?.bottom ?? 0, panel.axes.time.end)
+    let lowest = max(bottom, end) + (rule.areAside || bottom > end + Metrics.noteLeading ? 1 : 5) * Metrics.noteLeading
+    let principles = rule.chosen(for: callouts) { index, principle in
+      texts[index].count + page.lines(ofPrinciple: principle, width: page.right - x, canvas: canvas).count
+        <= Self.mostLinesInMargin
+    } where: { principles in
+      zip(notes(with: principles), plain).allSatisfy {
+        (rule.areAside ? $0.position == $1.position : !$0.isBent || $0.tie == $1.tie) && $0.bottom <= lowest
+      }
+    }
+    self.notes = notes(with: principles)
+  }
+
+  /// Remarks in a column at the height of their instants. Where they crowd each other they move up, as far as a straight tie still meets
+  /// one of their lines; beyond that they make way downwards, and are tied by an elbow.
+  private static func stacked(
+    _ callouts: [Callout], _ texts: [[[TextRun]]], _ principles: [[[TextRun]]], beside panel: Panel, x: Double
+  ) -> [Note] {
+    let anchors = callouts.map(panel.place)
+    let heights = zip(texts, principles).map { Double($0.count + $1.count) * Metrics.noteLeading }
+    let spare = (panel.axes.time.end - panel.axes.time.start - heights.reduce(0, +)) / Double(max(heights.count, 1))
+    let between = min(max(spare, Self.betweenNotes.least), Self.betweenNotes.usual)
+    let reaches = texts.map { Double($0.count - 1) * Metrics.noteLeading }
+    var wishes = anchors
+    for index in wishes.indices.dropLast().reversed() {
+      // By whole lines, so that no tie points between two.
+      let lack = anchors[index] + heights[index] + between - wishes[index + 1]
+      let lines = max((lack - 2) / Metrics.noteLeading, 0).rounded(.up)
+      wishes[index] -= min(lines * Metrics.noteLeading, reaches[index])
+    }
+    let levels = Intervals.spread(wishes, lengths: heights.map { $0 + between }, from: panel.axes.time.start - 9)
+    return texts.indices.map { index in
+      let (anchor, level) = (anchors[index], levels[index])
+      let nearest = min(max(anchor, level), level + reaches[index])
+      let tie =
+        abs(nearest - anchor) < 5
+        ? [Point(x - 22, anchor), Point(x - 7, anchor)]
+        : [Point(x - 28, anchor), Point(x - 22, anchor), Point(x - 13, nearest), Point(x - 7, nearest)]
+      return Note(
+        lines: texts[index], principle: principles[index], position: Point(x, level + 4), tie: tie,
+        tellsLoss: callouts[index].tellsLoss)
+    }
+  }
+
+  /// The remarks from top to bottom; those whose ties could not be told apart are joined, but for the author’s, which need not be sentences.
+  private static func paragraphs(of callouts: [Callout], _ panel: Panel) -> [Callout] {
+    let places = callouts.map(panel.place)
+    return callouts.indices.sorted { (places[$0], $0) < (places[$1], $1) }.reduce(into: []) { joined, index in
+      let callout = callouts[index]
+      guard panel.story.isOfFans, let last = joined.last, last.tellsLoss == callout.tellsLoss,
+        !last.isAuthors, !callout.isAuthors,
+        places[index] - panel.place(of: last) < Metrics.noteLeading * 0.75
+      else { return joined.append(callout) }
+      joined[joined.count - 1].append(callout)
+    }
+  }
+
+  func draw(_ page: Page, on canvas: inout Canvas) {
+    for note in notes {
+      let color = note.tellsLoss ? canvas.theme.fail : canvas.theme.rule
+      canvas.stroke(.polyline(note.tie), color, width: note.tellsLoss ? 1.5 : 1, Tag(.connector), in: .lane)
+      page.draw(note: note.lines, principle: note.principle, at: note.position, on: &canvas)
+    }
+  }
+}
