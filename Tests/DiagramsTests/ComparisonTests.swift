@@ -438,7 +438,9 @@ enum Trial {
   static func check(_ scene: Scene, _ data: ComparisonData, _ comment: Comment) {
     let account = scene.messages
     #expect(account.total == data.rows.reduce(0) { $0 + $1.run.timeline.messages.count }, comment)
-    #expect(account.total == account.drawn + account.folded + account.outside && account.outside >= 0, comment)
+    #expect(
+      account.total == account.drawn + account.folded + account.texture + account.outside && account.outside >= 0,
+      comment)
     #expect(scene.height > 0 && scene.height < 20_000, comment)
     for item in scene.items {
       guard case .text(let text) = item.shape else { continue }

@@ -62,7 +62,9 @@ struct DecisiveMomentTests: SpaceTimeCases {
       let rounds = Dictionary(grouping: asks) { "\(run.message($0).source) \(run.message($0).term)" }
       for round in rounds.values where round.count == 1 {
         lone += 1
-        said += labels(of: scene).count { $0.message == round[0] && $0.words.hasSuffix(" all") }
+        let label = texts(in: scene) { $0.kind == .label && $0.message == Int(round[0].index) }.first?.text
+        let seconds = texts(in: scene) { $0.style == "to all" }.map(\.text.position)
+        said += label.map { label in seconds.contains { ($0 - label.position).length < 30 } } == true ? 1 : 0
       }
     }
     #expect(lone > 5 && 2 * said > lone, "\(said) of \(lone)")

@@ -62,7 +62,10 @@ extension CompactRun {
         Tag(.arrow, message: firstMessage + message, node: story.timeline.name(layout.arrow.source), style: kind),
         in: layer)
     }
-    if layout.reachesTarget, hasHeads { drawHead(layout, color, kind, story, on: &canvas) }
+    // On upright lines among many lanes, heads would lie on each other.
+    let isHeaped =
+      nodes.count > 4 && row.hasUpkeep && abs(layout.flight.end.x - layout.flight.start.x) < 6 && orientation == .right
+    if layout.reachesTarget, hasHeads, !isHeaped { drawHead(layout, color, kind, story, on: &canvas) }
     if let end = layout.unknownEnd, hasHeads, isClear(end) {
       canvas.text(
         "?", size: Metrics.smallSize, weight: .semibold, color: canvas.theme.muted, at: Point(end.x, end.y + 4),

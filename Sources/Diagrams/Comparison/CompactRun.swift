@@ -21,6 +21,7 @@ struct CompactRun {
   let time: TimeMap?
   private(set) var lanes: [NodeID: Lane] = [:]
   private(set) var arrows: [Arrow] = []
+  private(set) var ticks = CompactTicks()
   /// Messages that are left out because there are too many to be told apart, and what they are.
   private(set) var hidden = 0
   private(set) var hiddenSieve = 0
@@ -86,14 +87,16 @@ struct CompactRun {
 
   private mutating func chooseArrows() {
     guard let story else { return }
-    arrows = story.arrows
+    let advance = Double((row.latency ?? story.typicalLatency).microseconds) * axis.scale
+    let isUpright = Traceability.isUpright(advance: advance, among: story.nodes.count)
+    if !isPlain { ticks = CompactTicks(of: self, story, isUpright: isUpright) }
+    arrows = story.arrows.filter { [ticked = ticks.messages] in !ticked.contains($0.message) || $0.isDuplicate }
     hasUpkeep = row.hasUpkeep
     if hasUpkeep { sift(with: 0) }
     let before = arrows.count
     if row.hasElections, arrows.count <= Self.mostTraced {
       let effects = Effects(row, areCutsTold: walled != nil)
-      let advance = Double((row.latency ?? story.typicalLatency).microseconds) * axis.scale
-      arrows = arrows.filter(Traceability(arrows, of: story, effects, advance: advance).canFollow)
+      arrows = arrows.filter(Traceability(arrows, of: story, effects, isUpright: isUpright).canFollow)
     }
     if isPlain { arrows.removeAll { $0.fate == .lost(.down) } }
     let isThicket = walled == nil && arrows.count { $0.fate == .lost(.partition) } > Self.mostStopped
@@ -124,7 +127,7 @@ struct CompactRun {
     let effects = Effects(row, areCutsTold: walled != nil)
     let kept = arrows.filter { Self.sieves[place].isKept($0, effects) }
     if kept.count < arrows.count { (arrows, hiddenSieve) = (kept, place) }
-    hidden = story.arrows.count - arrows.count - untraced
+    hidden = story.arrows.count - arrows.count - untraced - ticks.losses.count - ticks.heartbeats.count
     coarsest = place
   }
 
@@ -173,6 +176,7 @@ struct CompactRun {
     for node in nodes {
       if let lane = lanes[node] { draw(lane, story, axes, on: &canvas) }
     }
+    ticks.draw(of: self, axes, on: &canvas)
     let layouter = ArrowLayouter(
       axes: axes, lanes: lanes, walls: walls, cuts: row.facts.cuts, pills: [], marks: [], ribbon: ribbon, end: time.end,
       dropsFragments: true, crossesMidway: true, air: hasHeads ? 0.5 : 0)

@@ -34,6 +34,8 @@ public struct ComparisonData: Sendable {
     var stop: Elapsed?
     /// How long a message usually takes in the slowest run of the sheet, so that all rows leave out alike.
     var latency: Elapsed?
+    /// That of its sheet.
+    var shortestPeriod: Elapsed?
     /// How decisions are marked, the same in all rows; empty where all have a diamond.
     var signs: [(value: String, sign: DecisionSign)] = []
 

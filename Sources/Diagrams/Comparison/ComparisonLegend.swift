@@ -6,7 +6,8 @@ import Timelines
 /// The words for what small runs draw without words; only what is on the page.
 enum ComparisonLegend {
   static func entries(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
-    roles(runs, theme) + powerless(runs) + waits(runs) + messages(runs, theme) + marks(runs, theme) + flags(runs, theme)
+    roles(runs, theme) + powerless(runs) + waits(runs) + messages(runs, theme) + CompactTicks.legend(runs)
+      + marks(runs, theme) + flags(runs, theme)
   }
 
   private static func flags(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
@@ -91,7 +92,7 @@ enum ComparisonLegend {
     if isShared {
       entries.append(
         line(
-          runs.count == 2 ? "in both runs" : "in the first run too", theme.shared, dash: [],
+          runs.count == 2 ? "in both runs" : "as in the first run", theme.shared, dash: [],
           width: 0.7 * weight))
     }
     return entries
@@ -124,7 +125,10 @@ enum ComparisonLegend {
     var entries: [Page.LegendEntry] = []
     let arrows = runs.flatMap(\.arrows)
     if arrows.contains(where: { $0.isLost && $0.fate != .lost(.refused) }) {
-      entries.append(cross("lost", radius: 3, theme))
+      // Beside the ticks of other losses.
+      let isOfCuts =
+        runs.contains { !$0.ticks.losses.isEmpty } && arrows.allSatisfy { !$0.isLost || $0.fate == .lost(.partition) }
+      entries.append(cross(isOfCuts ? "stopped by the cut" : "lost", radius: 3, theme))
     }
     if arrows.contains(where: { $0.fate == .lost(.refused) }) { entries.append(refused(theme)) }
     if arrows.contains(where: { $0.fate == .unseen }) {

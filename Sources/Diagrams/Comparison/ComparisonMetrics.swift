@@ -46,6 +46,7 @@ enum ComparisonMetrics {
     case (...3, ...6), (...5, ...3): 24
     case (...5, _): 18
     case (...9, ...2): 18
+    case (...9, ...4): 16
     case (...9, _): 14
     case (...20, _): 9
     default: 6

@@ -22,7 +22,11 @@ struct ComparisonSheet {
     for row in data.rows.indices { self.data.rows[row].label = data.rows[row].label.tamed(to: 400) }
     let signs = DecisionSign.signs(for: data)
     let latency = data.rows.compactMap(\.medianLatency).max()
-    for row in data.rows.indices { (self.data.rows[row].signs, self.data.rows[row].latency) = (signs, latency) }
+    let period = data.shortestPeriod
+    for row in data.rows.indices {
+      (self.data.rows[row].signs, self.data.rows[row].latency) = (signs, latency)
+      self.data.rows[row].shortestPeriod = period
+    }
     for row in data.rows.indices where !data.showsCourses {
       if data.rows[row].divergence != nil { self.data.rows[row].remark = "" }
       (self.data.rows[row].divergence, self.data.rows[row].shared) = (nil, [])
@@ -182,7 +186,8 @@ struct ComparisonSheet {
     account.total = data.rows.reduce(0) { $0 + $1.run.timeline.messages.count }
     account.drawn = Set(scene.items.compactMap { $0.tag.kind == .arrow ? $0.tag.message : nil }).count
     account.folded = runs.reduce(0) { $0 + $1.hidden + $1.untraced }
-    account.outside = account.total - account.drawn - account.folded
+    account.texture = runs.reduce(0) { $0 + $1.ticks.messages.count }
+    account.outside = account.total - account.drawn - account.folded - account.texture
     return account
   }
 

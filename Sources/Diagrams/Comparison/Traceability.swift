@@ -10,17 +10,19 @@ struct Traceability {
   /// The votes that a candidate counts, and the requests that they answer.
   private var counted: Set<Int> = []
 
-  /// Messages that advance by fewer pixels cover their answers, among few nodes and among many.
-  private static let leastAdvance = (few: 2.5, many: 3.5)
+  /// Messages that advance by fewer pixels cover their answers, among few nodes, among five, and among more.
+  private static let leastAdvance = (few: 2.5, five: 3.5, more: 8.0)
   /// From so many nodes on, a whole election is a knot.
   private static let manyNodes = 5
 
-  /// O(messages × leaderships).
-  ///
   /// - Parameter advance: by how many pixels the usual message of the sheet does.
-  init(_ arrows: [Arrow], of story: DrawnRun, _ effects: Effects, advance: Double) {
-    (self.story, self.effects) = (story, effects)
-    isUpright = advance < (story.nodes.count < Self.manyNodes ? Self.leastAdvance.few : Self.leastAdvance.many)
+  static func isUpright(advance: Double, among nodes: Int) -> Bool {
+    advance < (nodes < manyNodes ? leastAdvance.few : nodes == manyNodes ? leastAdvance.five : leastAdvance.more)
+  }
+
+  /// O(messages × leaderships).
+  init(_ arrows: [Arrow], of story: DrawnRun, _ effects: Effects, isUpright: Bool) {
+    (self.story, self.effects, self.isUpright) = (story, effects, isUpright)
     var asked: [[NodeID]: Arrow] = [:]
     // By the term that is asked for: an answer to a pre-vote has the one before.
     var votes: [Term: [(yes: Arrow, request: Arrow?)]] = [:]
@@ -36,7 +38,7 @@ struct Traceability {
       let kinds = Dictionary(grouping: all.filter { $0.yes.target == winner }, by: \.yes.type).values
       let kept =
         all.count > story.nodes.count
-        ? kinds.flatMap { $0.sorted { $0.yes.end < $1.yes.end }.prefix(story.nodes.count / 2) } : all
+        ? kinds.flatMap { $0.sorted { $0.yes.end < $1.yes.end }.prefix(story.timeline.nodes.count / 2) } : all
       for (yes, request) in kept { counted.formUnion([yes, request].compactMap { $0?.message }) }
     }
   }

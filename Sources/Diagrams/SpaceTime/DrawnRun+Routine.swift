@@ -16,12 +16,14 @@ extension DrawnRun {
   }
 
   /// The usual time from one of a leader's first rounds to the next; nil where there are hardly any.
-  var heartbeatPeriod: Elapsed? {
+  var heartbeatPeriod: Elapsed? { Self.period(of: arrows.lazy.filter { $0.messageClass == .append }.map(\.departure)) }
+
+  /// The median time from one of the first 400 `sends` to the next of its node; nil where there are fewer such times than `least`.
+  static func period(of sends: some Sequence<NodeStep>, least: Int = 5) -> Elapsed? {
     // Two leaders at once do not beat twice as fast.
-    let rounds = Dictionary(grouping: arrows.lazy.filter { $0.messageClass == .append }.prefix(400), by: \.source)
-    let periods = rounds.values.flatMap { zip($0, $0.dropFirst()).map { $1.start - $0.start } }.filter { $0 > .zero }
-      .sorted()
-    return periods.count < 5 ? nil : periods[periods.count / 2]
+    let rounds = Dictionary(grouping: sends.prefix(400), by: \.node)
+    let periods = rounds.values.flatMap { zip($0, $0.dropFirst()).map { $1.at - $0.at } }.filter { $0 > .zero }.sorted()
+    return periods.count < least ? nil : periods[periods.count / 2]
   }
 
   /// Plain rounds of a leader that began before the part, or of which nothing arrives in it. For parts with few messages.

@@ -390,10 +390,7 @@ extension Panel {
     let deed: (words: String, color: Color)
     switch stretch.condition {
     // A remark in the margin stands right beside it, and no other cross could be meant.
-    case .crashed
-    where story.showsGist && !style.quotesNotes && !arrows.contains(where: \.arrow.isLost)
-      && story.caption.callouts.contains { $0.at == stretch.from }:
-      return nil
+    case .crashed where isToldInMargin(stretch.from) && !arrows.contains(where: \.arrow.isLost): return nil
     case .crashed: deed = (isSilence ? "falls silent" : "crashes", theme.fail)
     // The words on its handover stand there, or the discs of many steps.
     case .stopped where style.isOfPostMortem && story.seen.outages.count > 2,

@@ -280,7 +280,9 @@ extension Panel {
         whole.removeAll { $0 == "\(arrow.short) \(story.dialect.short(arrow.term))" }
       }
       // The ribbons of a witness say the value, and its remarks call messages by their names.
-      if story.witness != nil { whole = whole.filter { $0.contains(arrow.type) } + [arrow.type] + whole.suffix(1) }
+      if story.witness != nil {
+        whole = whole.filter { $0 == "\(arrow.type) \(arrow.detail)" } + [arrow.type] + whole.suffix(1)
+      }
       // Between the close lanes of a story, that stands on a second line.
       let isToAll = standsForBroadcast(arrow) && (axes.orientation == .right || !axes.hasManyLanes)
       let toAll = isToAll ? whole.prefix(2).filter { $0 != cargo }.map { $0 + " to all" } : []

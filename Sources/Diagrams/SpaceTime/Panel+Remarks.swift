@@ -6,6 +6,11 @@ import Timelines
 // A message is known to be lost when it would have arrived, and its cross stands on its way there. The remark belongs to the cross.
 
 extension Panel {
+  /// Whether a remark on a gist stands right beside that instant.
+  func isToldInMargin(_ instant: Instant) -> Bool {
+    story.showsGist && !style.quotesNotes && story.caption.callouts.contains { $0.at == instant }
+  }
+
   /// Where along the axis a remark belongs: at the cross of the loss that it tells of, or else at its instant.
   func place(of callout: Callout) -> Double {
     (callout.tellsLoss ? cross(dueAt: callout.at).map(axes.along) : nil) ?? axes.time.position(callout.at)

@@ -146,7 +146,7 @@ struct StoryForm {
     let pale = Set(panels.flatMap(\.backdrop).map(\.arrow.message))
     let leftOut = Legend.entry(
       counting: spared.filter { !pale.contains($0.message) },
-      besides: story.chosen == nil || story.hub != nil ? [] : leftOut(besideChainIn: panels), opening: "not drawn")
+      besides: story.chosen == nil || story.isOfFans ? [] : leftOut(besideChainIn: panels), opening: "not drawn")
     let bundle = [listeners?.legend(in: story)].compactMap(\.self)
     let backlog = story.showsKeyMessages ? 0 : story.repliesToBacklog.count { !drawn.contains($0.message) }
     let replies = Wording.count(backlog, "more reply", plural: "more replies", digits: true)

@@ -101,11 +101,7 @@ struct StoryPlan {
     }
     let spare = story.showsKeyMessages ? nil : Folding(story, minimumRepeats: 3, sparing: backlog)
     var ways = spare.flatMap { $0.arrows.count <= few ? [way($0, single[0])] : nil } ?? []
-    // A long duel among many is a thicket, and has a strip of its own.
-    // So has a start in many phases.
-    let isInPhases = order.count > 5 && story.showsGist && story.dialect.milestones.contains(where: \.isJoined)
-    let most = story.isDuel && order.count > 4 || isInPhases ? few * 3 / 2 : SpaceTimeFigure.mostStoryArrows
-    guard all.arrows.count <= (isForced ? SpaceTimeFigure.mostArrows : most) else { return ways }
+    guard all.arrows.count <= (isForced ? SpaceTimeFigure.mostArrows : mostLines(of: story)) else { return ways }
     if story.isOfFans, !all.arrows.isEmpty {
       ways = single.flatMap { self.ways(for: story, orders, $0, hasRemarks: hasRemarks) }.sorted {
         $0.handicap < $1.handicap
@@ -115,6 +111,14 @@ struct StoryPlan {
     }
     guard isForced || order.count <= SpaceTimeFigure.mostStoryLanes else { return ways }
     return ways + (two + tall).map { way(all, $0) } + (isForced ? [way(all, tall[tall.count - 1], tilt: 5)] : [])
+  }
+
+  /// With more it is a thicket, and its strip is better: sooner among many lanes, in a duel, and in a start of many phases.
+  private static func mostLines(of story: DrawnRun) -> Int {
+    let lanes = story.nodes.count
+    let isInPhases = story.showsGist && story.dialect.milestones.contains(where: \.isJoined)
+    if lanes > SpaceTimeFigure.mostStoryLanes || lanes > 5 && isInPhases { return few }
+    return story.isDuel && lanes > 4 ? few * 3 / 2 : SpaceTimeFigure.mostStoryArrows
   }
 
   /// The lanes of a story without a gist; nil where its lines are a tangle even so, and a strip can do with the key messages.

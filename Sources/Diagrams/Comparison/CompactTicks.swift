@@ -1,0 +1,87 @@
+import Facts
+import Scenes
+import Timelines
+
+/// The messages that a small run draws as ticks at their receivers, since their lines would stand upright: below the lane what is
+/// lost by chance, and above it the heartbeats of runs that differ in those.
+struct CompactTicks {
+  private(set) var losses: [Arrow] = []
+  private(set) var heartbeats: [Arrow] = []
+
+  /// More would be a fringe.
+  private static let most = 600
+  /// In pixels: from the lane or its ribbon, from one lane to the next, and from one round to the next.
+  private static let least = (clearance: 1.5, gap: 14.0, spacing: 4.0)
+  private static let size = (along: 1.6, across: 3.5)
+
+  var messages: Set<Int> { Set((losses + heartbeats).map(\.message)) }
+
+  init() {}
+
+  /// - Parameter isUpright: whether lines could not be followed.
+  init(of run: CompactRun, _ story: DrawnRun, isUpright: Bool) {
+    guard run.gap >= Self.least.gap, run.row.hasUpkeep, let time = run.time else { return }
+    let ended = story.arrows.filter {
+      story.contains($0.end) && !time.isFolded($0.end) && $0.lie == nil && !$0.isDuplicate
+    }
+    let lost = ended.filter { isUpright && $0.isLostByChance }
+    let isSpaced = run.row.shortestPeriod.map { Double($0.microseconds) * time.scale >= Self.least.spacing } ?? false
+    let heard = ended.filter { isSpaced && $0.messageClass == .append && $0.fate == .received && $0.detail.isEmpty }
+    if lost.count <= Self.most { losses = lost }
+    if heard.count <= Self.most { heartbeats = heard }
+  }
+
+  func draw(of run: CompactRun, _ axes: Axes, on canvas: inout Canvas) {
+    for arrow in losses + heartbeats {
+      let isOnRibbon = run.lanes[arrow.target]?.stretches.contains {
+        $0.condition.isRibbon && $0.from <= arrow.end && arrow.end < $0.to
+      }
+      let offset = (isOnRibbon == true ? run.ribbon : 0) + Self.least.clearance + Self.size.across / 2
+      let (along, across) = (
+        axes.time.position(arrow.end), axes.across(arrow.target) + (arrow.isLost ? offset : -offset)
+      )
+      let rect = axes.rect(
+        along: along - Self.size.along / 2, along + Self.size.along / 2, across: across - Self.size.across / 2,
+        across + Self.size.across / 2)
+      let tag = Tag(.mark, node: run.row.run.timeline.name(arrow.target), style: arrow.isLost ? "round lost" : "round")
+      canvas.fill(.rect(rect), Self.color(isLost: arrow.isLost, canvas.theme), tag, in: .band)
+    }
+  }
+
+  private static func color(isLost: Bool, _ theme: Theme) -> Color { isLost ? theme.fail : theme.append.opacity(0.75) }
+
+  static func legend(_ runs: [CompactRun]) -> [Page.LegendEntry] {
+    let (heard, lost) = (runs.flatMap(\.ticks.heartbeats), runs.flatMap(\.ticks.losses))
+    return [(heard, "\(Legend.words(of: heard)) received"), (lost, "message lost")].compactMap { arrows, words in
+      guard let isLost = arrows.first?.isLost else { return nil }
+      return Page.LegendEntry(words: words, swatchWidth: 14) { canvas, point in
+        let side = isLost ? 1.0 : -1
+        let lane = point + Point(0, -3 * side)
+        canvas.stroke(
+          .line(lane - Point(1, 0), lane + Point(15, 0)), canvas.theme.rule, width: 1.1, Tag(.legend), in: .mark)
+        for x in [1.0, 7, 13] {
+          let center = lane + Point(x, side * (least.clearance + size.across / 2))
+          let tick = Rect(center: center, width: size.along, height: size.across)
+          canvas.fill(.rect(tick), color(isLost: isLost, canvas.theme), Tag(.legend), in: .mark)
+        }
+      }
+    }
+  }
+}
+
+extension ComparisonData {
+  /// The time between two heartbeats in the run that has most, where another has a quarter fewer at least; else nil.
+  var shortestPeriod: Elapsed? {
+    let periods = rows.compactMap { row in
+      let timeline = row.run.timeline
+      let rounds = timeline.events.lazy.filter { event in
+        guard event.kind == .send else { return false }
+        let message = timeline.message(event.message)
+        return message.messageClass == .append && message.detail == .empty
+      }
+      return DrawnRun.period(of: rounds.map(\.step), least: 2)
+    }
+    guard let least = periods.min(), let most = periods.max(), most * 3 >= least * 4 else { return nil }
+    return least
+  }
+}
