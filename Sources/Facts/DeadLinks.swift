@@ -5,7 +5,7 @@ package import Timelines
 /// One is dead from its first loss until something arrives again; after a long silence only until the next loss was due, since nothing tells when it
 /// was mended. That is known only later, so they are found before the pass.
 struct DeadLinks: Hashable, Sendable {
-  private struct Outage: Hashable, Sendable {
+  private struct LinkOutage: Hashable, Sendable {
     /// From where to where.
     var link: [NodeID]
     /// The places of the events with which it begins and ends.
@@ -22,9 +22,9 @@ struct DeadLinks: Hashable, Sendable {
   }
 
   /// In the order of their beginnings.
-  private var outages: [Outage] = []
+  private var outages: [LinkOutage] = []
   /// By the place of an event: those that begin or end with it. Only looked up.
-  private var turns: [Int: [Outage]] = [:]
+  private var turns: [Int: [LinkOutage]] = [:]
   /// Those that are dead at this point of the pass.
   private var dead: Set<[NodeID]> = []
 
@@ -66,7 +66,7 @@ struct DeadLinks: Hashable, Sendable {
     }
     let end = time(next) <= due + streak.longestPause ? next : lastNews ?? streak.last
     let stretch = Stretch(from: time(streak.first), to: time(end), isOpen: end == timeline.events.endIndex)
-    outages.append(Outage(link: link, events: streak.first..<end, stretch: stretch))
+    outages.append(LinkOutage(link: link, events: streak.first..<end, stretch: stretch))
   }
 
   var isEmpty: Bool { dead.isEmpty }

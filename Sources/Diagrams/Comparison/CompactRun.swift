@@ -90,7 +90,9 @@ struct CompactRun {
     let advance = Double((row.latency ?? story.typicalLatency).microseconds) * axis.scale
     let isUpright = Traceability.isUpright(advance: advance, among: story.nodes.count)
     if !isPlain { ticks = CompactTicks(of: self, story, isUpright: isUpright) }
-    arrows = story.arrows.filter { [ticked = ticks.messages] in !ticked.contains($0.message) || $0.isDuplicate }
+    arrows = story.arrows.filter { [ticked = Set(ticks.arrows.map(\.message))] in
+      !ticked.contains($0.message) || $0.isDuplicate
+    }
     hasUpkeep = row.hasUpkeep
     if hasUpkeep { sift(with: 0) }
     let before = arrows.count
@@ -127,7 +129,7 @@ struct CompactRun {
     let effects = Effects(row, areCutsTold: walled != nil)
     let kept = arrows.filter { Self.sieves[place].isKept($0, effects) }
     if kept.count < arrows.count { (arrows, hiddenSieve) = (kept, place) }
-    hidden = story.arrows.count - arrows.count - untraced - ticks.losses.count - ticks.heartbeats.count
+    hidden = story.arrows.count - arrows.count - untraced - ticks.arrows.count
     coarsest = place
   }
 
@@ -295,19 +297,30 @@ struct CompactRun {
     _ stretch: Lane.Stretch, _ lane: Lane, _ name: String, _ from: Double, _ to: Double, _ axes: Axes,
     on canvas: inout Canvas
   ) {
+    let (across, isCandidate) = (axes.across(lane.node), stretch.condition == .up(.candidate))
+    let area = axes.rect(along: from, max(to, from + 1), across: across - ribbon, across + ribbon)
+    Self.drawCandidacy(area, isCandidate ? .candidate : .preCandidate, orientation, of: name, on: &canvas)
+  }
+
+  /// So small, two hatchings would look alike: a pre-candidate has none, and broken edges.
+  ///
+  /// - Parameter name: nil in the legend.
+  static func drawCandidacy(
+    _ area: Rect, _ role: Role, _ way: FigureOptions.Orientation, of name: String?, on canvas: inout Canvas
+  ) {
     let theme = canvas.theme
-    let across = axes.across(lane.node)
-    let isCandidate = stretch.condition == .up(.candidate)
-    let style = isCandidate ? Role.candidate.word : Role.preCandidate.word
-    let area = Path.rect(axes.rect(along: from, max(to, from + 1), across: across - ribbon, across + ribbon))
-    canvas.fill(area, theme.askFill, Tag(.ribbon, node: name, style: style), in: .lane)
-    let hatch = Hatch(
-      theme.ask.opacity(0.55), width: 0.9, gap: isCandidate ? 4.5 : 8, angle: isCandidate ? 45 : -45)
-    canvas.add(.hatch(area, hatch), Tag(.ribbon, node: name, style: "hatch"), in: .lane)
-    for edge in [-ribbon, ribbon] {
+    let layer: Canvas.Layer = name == nil ? .mark : .lane
+    func tag(_ style: String) -> Tag { name == nil ? Tag(.legend) : Tag(.ribbon, node: name, style: style) }
+    canvas.fill(.rect(area), theme.askFill, tag(role.word), in: layer)
+    if role == .candidate {
+      canvas.add(
+        .hatch(.rect(area), Hatch(theme.ask.opacity(0.55), width: 0.9, gap: 4.5, angle: 45)), tag("hatch"), in: layer)
+    }
+    let corners = area.corners
+    for (start, end) in way == .down ? [(0, 3), (1, 2)] : [(0, 1), (3, 2)] {
       canvas.stroke(
-        .line(axes.point(along: from, across: across + edge), axes.point(along: to, across: across + edge)), theme.ask,
-        width: 1, Tag(.ribbon, node: name, style: "edge"), in: .lane)
+        .line(corners[start], corners[end]), theme.ask, width: 1, dash: role == .candidate ? [] : [2.5, 2], tag("edge"),
+        in: layer)
     }
   }
 

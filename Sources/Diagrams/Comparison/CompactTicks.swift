@@ -8,41 +8,44 @@ struct CompactTicks {
   private(set) var losses: [Arrow] = []
   private(set) var heartbeats: [Arrow] = []
 
-  /// More would be a fringe.
-  private static let most = 600
-  /// In pixels: from the lane or its ribbon, from one lane to the next, and from one round to the next.
-  private static let least = (clearance: 1.5, gap: 14.0, spacing: 4.0)
+  /// With more, lanes are too close for ticks between them.
+  static let mostLanes = 20
+  /// In pixels: from the lane or its ribbon, and from one round to the next.
+  private static let least = (clearance: 1.5, spacing: 4.0)
   private static let size = (along: 1.6, across: 3.5)
 
-  var messages: Set<Int> { Set((losses + heartbeats).map(\.message)) }
+  var arrows: [Arrow] { losses + heartbeats }
 
   init() {}
 
   /// - Parameter isUpright: whether lines could not be followed.
   init(of run: CompactRun, _ story: DrawnRun, isUpright: Bool) {
-    guard run.gap >= Self.least.gap, run.row.hasUpkeep, let time = run.time else { return }
+    guard run.nodes.count <= Self.mostLanes, run.row.hasUpkeep, let time = run.time else { return }
+    let isSpaced = run.row.shortestPeriod.map { Double($0.microseconds) * time.scale >= Self.least.spacing } ?? false
+    guard isUpright || isSpaced else { return }
     let ended = story.arrows.filter {
       story.contains($0.end) && !time.isFolded($0.end) && $0.lie == nil && !$0.isDuplicate
     }
-    let lost = ended.filter { isUpright && $0.isLostByChance }
-    let isSpaced = run.row.shortestPeriod.map { Double($0.microseconds) * time.scale >= Self.least.spacing } ?? false
-    let heard = ended.filter { isSpaced && $0.messageClass == .append && $0.fate == .received && $0.detail.isEmpty }
-    if lost.count <= Self.most { losses = lost }
-    if heard.count <= Self.most { heartbeats = heard }
+    losses = ended.filter { isUpright && $0.isLostByChance }
+    // Entries do what heartbeats do: without them a busy leader would seem to fall silent.
+    heartbeats = ended.filter { isSpaced && $0.messageClass == .append && $0.fate == .received }
   }
 
+  /// Of those that fall on one pixel, one is drawn.
   func draw(of run: CompactRun, _ axes: Axes, on canvas: inout Canvas) {
-    for arrow in losses + heartbeats {
+    let height = min(Self.size.across, run.gap * 0.25)
+    var taken: Set<[Int]> = []
+    for arrow in arrows {
+      let (along, side) = (axes.time.position(arrow.end), arrow.isLost ? 1.0 : -1)
+      guard taken.insert([Int(arrow.target.index), Int(side), Int(along)]).inserted else { continue }
       let isOnRibbon = run.lanes[arrow.target]?.stretches.contains {
         $0.condition.isRibbon && $0.from <= arrow.end && arrow.end < $0.to
       }
-      let offset = (isOnRibbon == true ? run.ribbon : 0) + Self.least.clearance + Self.size.across / 2
-      let (along, across) = (
-        axes.time.position(arrow.end), axes.across(arrow.target) + (arrow.isLost ? offset : -offset)
-      )
+      let across =
+        axes.across(arrow.target) + side * ((isOnRibbon == true ? run.ribbon : 0) + Self.least.clearance + height / 2)
       let rect = axes.rect(
-        along: along - Self.size.along / 2, along + Self.size.along / 2, across: across - Self.size.across / 2,
-        across + Self.size.across / 2)
+        along: along - Self.size.along / 2, along + Self.size.along / 2, across: across - height / 2,
+        across + height / 2)
       let tag = Tag(.mark, node: run.row.run.timeline.name(arrow.target), style: arrow.isLost ? "round lost" : "round")
       canvas.fill(.rect(rect), Self.color(isLost: arrow.isLost, canvas.theme), tag, in: .band)
     }
@@ -52,7 +55,7 @@ struct CompactTicks {
 
   static func legend(_ runs: [CompactRun]) -> [Page.LegendEntry] {
     let (heard, lost) = (runs.flatMap(\.ticks.heartbeats), runs.flatMap(\.ticks.losses))
-    return [(heard, "\(Legend.words(of: heard)) received"), (lost, "message lost")].compactMap { arrows, words in
+    return [(heard, "\(Legend.words(of: heard)) received"), (lost, "lost by chance")].compactMap { arrows, words in
       guard let isLost = arrows.first?.isLost else { return nil }
       return Page.LegendEntry(words: words, swatchWidth: 14) { canvas, point in
         let side = isLost ? 1.0 : -1

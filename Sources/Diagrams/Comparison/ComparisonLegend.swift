@@ -34,13 +34,7 @@ enum ComparisonLegend {
           canvas.fill(.rect(rect), theme.append, Tag(.legend), in: .mark)
           return
         }
-        canvas.fill(.rect(rect), theme.askFill, Tag(.legend), in: .mark)
-        let hatch = Hatch(
-          theme.ask.opacity(0.55), width: 0.9, gap: role == .candidate ? 4.5 : 8, angle: role == .candidate ? 45 : -45)
-        canvas.add(.hatch(.rect(rect), hatch), Tag(.legend), in: .mark)
-        for y in [rect.minY, rect.maxY] {
-          canvas.stroke(.line(Point(rect.minX, y), Point(rect.maxX, y)), theme.ask, width: 1, Tag(.legend), in: .mark)
-        }
+        CompactRun.drawCandidacy(rect, role, .right, of: nil, on: &canvas)
       }
     }
   }

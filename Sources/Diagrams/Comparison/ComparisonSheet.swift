@@ -186,7 +186,7 @@ struct ComparisonSheet {
     account.total = data.rows.reduce(0) { $0 + $1.run.timeline.messages.count }
     account.drawn = Set(scene.items.compactMap { $0.tag.kind == .arrow ? $0.tag.message : nil }).count
     account.folded = runs.reduce(0) { $0 + $1.hidden + $1.untraced }
-    account.texture = runs.reduce(0) { $0 + $1.ticks.messages.count }
+    account.texture = runs.reduce(0) { $0 + $1.ticks.arrows.count }
     account.outside = account.total - account.drawn - account.folded - account.texture
     return account
   }

@@ -195,6 +195,10 @@ extension CompactRun {
       let isStopped = arrow.fate == .lost(.partition) && (walled ?? []).contains { (source <= $0) != (lane <= $0) }
       return !isStopped && (source <= lane) != (target <= lane)
     }
+    let isTicked = ticks.arrows.contains {
+      $0.target == nodes[lane + ($0.isLost ? 0 : 1)] && isInTheWay($0.end, $0.end)
+    }
+    if isTicked { return false }
     let parting = row.divergence.map { row.run.zero + $0 }
     let isMarked = row.divergingNode == nodes[lane + 1] && parting.map { isInTheWay($0, $0) } ?? false
     let next = lanes[nodes[lane + 1]]?.stretches ?? []

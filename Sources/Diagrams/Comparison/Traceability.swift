@@ -10,14 +10,15 @@ struct Traceability {
   /// The votes that a candidate counts, and the requests that they answer.
   private var counted: Set<Int> = []
 
-  /// Messages that advance by fewer pixels cover their answers, among few nodes, among five, and among more.
-  private static let leastAdvance = (few: 2.5, five: 3.5, more: 8.0)
+  /// Messages that advance by fewer pixels cover their answers, among few nodes, among many, and among six and more whose losses can be ticks.
+  private static let leastAdvance = (few: 2.5, many: 3.5, besideTicks: 8.0)
   /// From so many nodes on, a whole election is a knot.
   private static let manyNodes = 5
 
   /// - Parameter advance: by how many pixels the usual message of the sheet does.
   static func isUpright(advance: Double, among nodes: Int) -> Bool {
-    advance < (nodes < manyNodes ? leastAdvance.few : nodes == manyNodes ? leastAdvance.five : leastAdvance.more)
+    let hasTicks = (manyNodes + 1...CompactTicks.mostLanes).contains(nodes)
+    return advance < (nodes < manyNodes ? leastAdvance.few : hasTicks ? leastAdvance.besideTicks : leastAdvance.many)
   }
 
   /// O(messages × leaderships).

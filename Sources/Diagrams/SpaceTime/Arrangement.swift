@@ -39,10 +39,11 @@ struct Arrangement {
     let idle = idleRequests(among: arrows, in: story)
     let listened = linesToListeners(among: arrows, in: story)
     // Few lines may be steep, and have room for their words.
-    let isCrowded = given.count > 6 && arrows.count + 2 > few
+    let count = given.count > 6 ? gist(.first).count : 0
+    let isCrowded = count > few
     let untold = story.timeline.nodes.count > 4 ? untoldRequests(among: arrows, in: story) : []
     var spared = Set(untold).union(isCrowded ? idle : [])
-    let mayShorten = isCrowded && arrows.count - spared.count + 2 > few
+    let mayShorten = isCrowded && count - spared.count > few
     if mayShorten { spared.formUnion(uncountedEntries(among: arrows, in: story)) }
     var choices = orders(without: mayShorten ? spared.union(listened) : spared)
     // Of a single ballot, a reader holds the two broadcasts against each other.

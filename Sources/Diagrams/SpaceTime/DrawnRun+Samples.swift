@@ -62,6 +62,12 @@ extension DrawnRun {
       facts.outages.allSatisfy({ $0.node == hub })
     else { return nil }
     let (causality, remarks) = (Causality(self), caption.callouts.filter { contains($0.at) })
+    // Where the hub goes on by a timer, some node has not done as the others have.
+    let prompts = (nodeEvents[hub] ?? []).filter { $0.kind == .request || $0.kind == .restart }.map(\.step)
+    let steps = causality.sent.keys.filter { $0.node == hub && !prompts.contains($0) }
+    guard steps.allSatisfy({ causality.cause(of: $0) != nil }),
+      !arrows.contains(where: { $0.fate == .onItsWay || $0.end - $0.start > typicalLatency * CausalChains.reach })
+    else { return nil }
     let causes = arrows.filter { arrow in
       causality.changesReceiver(arrow) && remarks.contains { $0.at == arrow.end }
         || arrow.target == hub && causality.sent[arrow.arrival]?.count ?? 0 > 1

@@ -91,7 +91,8 @@ extension Panel {
   /// Shades the lane from whose place key messages are seen, from before its name on.
   func shadeWitness(from start: Double, on canvas: inout Canvas) {
     guard let lane = style.witness.map(axes.across) else { return }
-    let band = axes.rect(along: start, axes.time.end, across: lane - 11, lane + 11)
+    let half = axes.orientation == .down ? 13.0 : 11
+    let band = axes.rect(along: start, axes.time.end, across: lane - half, lane + half)
     let shade = style.paper == canvas.theme.panel ? canvas.theme.paper : canvas.theme.panel
     canvas.fill(.roundedRect(band, radius: 3), shade, Tag(.panel, style: "witness"), in: .ground)
   }

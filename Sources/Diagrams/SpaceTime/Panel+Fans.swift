@@ -10,9 +10,9 @@ extension Panel {
   /// Whether it is the only line of a request that went to all, or one of a few beside such a line; or of a leader's first round, or a phase of a single decree, that has lines
   /// to only some of the lanes at which it arrives: nobody else would seem to be told.
   func standsForBroadcast(_ arrow: Arrow) -> Bool {
-    let isEntry = axes.orientation == .down && axes.lanes.count > 6 && arrow.messageClass == .append
+    let isAmongMany = axes.orientation == .down && axes.lanes.count > 6 && [.ask, .append].contains(arrow.messageClass)
     let isPhase =
-      story.showsGist && !story.isDuel && (story.dialect.capabilities.has(.decree) || isEntry) && !arrow.isAnswer
+      story.showsGist && !story.isDuel && (story.dialect.capabilities.has(.decree) || isAmongMany) && !arrow.isAnswer
     guard story.showsKeyMessages,
       isPhase || arrow.messageClass == .ask || story.isGreeting(arrow) && arrow.detail.isEmpty,
       arrow.fate == .received, story.facts.liars.isEmpty, story.timeline.nodes.count > 3

@@ -48,7 +48,8 @@ struct SideNotes {
     let rule = Principles(of: story)
     // Remarks that reach below the plot as they are get no longer.
     let (bottom, end) = (plain.last?.bottom ?? 0, panel.axes.time.end)
-    let lowest = max(bottom, end) + (rule.areAside || bottom > end + Metrics.noteLeading ? 1 : 5) * Metrics.noteLeading
+    let isFull = rule.areAside || bottom > end + Metrics.noteLeading || story.witness != nil
+    let lowest = max(bottom, end) + (isFull ? 1 : 5) * Metrics.noteLeading
     let principles = rule.chosen(for: callouts) { index, principle in
       texts[index].count + page.lines(ofPrinciple: principle, width: page.right - x, canvas: canvas).count
         <= Self.mostLinesInMargin

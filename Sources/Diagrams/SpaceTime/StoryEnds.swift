@@ -28,7 +28,10 @@ struct StoryEnds {
     }
     if story.to < whole.to {
       let (length, count) = ("in the next \(whole.to - story.to)", whole.arrows.count { $0.start > story.to })
-      let messages = "\(count == 0 ? "no" : count.formattedWithSeparators) more \(count == 1 ? "message" : "messages")"
+      // Some may still arrive.
+      let messages =
+        count == 0
+        ? "no more messages are sent" : "\(count.formattedWithSeparators) more \(count == 1 ? "message" : "messages")"
       let deeds = Self.deeds(after: story.to, in: whole)
       let isSilent = !whole.arrows.contains { $0.end > story.to }
       let counted = isSilent ? "\(story.noMessages) in the last \(whole.to - story.to)" : "\(length): \(messages)"

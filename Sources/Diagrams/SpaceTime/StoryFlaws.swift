@@ -47,7 +47,7 @@ enum StoryFlaws {
     let silentMarks =
       panel.marks.count { !panel.words(of: $0).isEmpty } - labels.count { $0.tag.message == nil && $0.tag.style == nil }
     return Double(10 * panel.broadcasts(unlabelledIn: items) + 2 * (fans.all - fans.labelled) + max(silentMarks, 0))
-      + 0.7 * Double(bare)
+      + 0.7 * Double(bare) + 6 * Double(panel.secondLines(missingIn: labels))
   }
 
   /// The pixels by which remarks stand off their instants, and a line more for each tie that is bent.
@@ -64,6 +64,22 @@ enum StoryFlaws {
 }
 
 extension Panel {
+  /// How many of the tallies, and of the broadcasts that are "to all" and not drawn so, lack these words.
+  fileprivate func secondLines(missingIn labels: [Item]) -> Int {
+    let wanted = Set(
+      arrows.map(\.arrow).compactMap { arrow in secondLine(of: arrow).map { Said(step: arrow.departure, words: $0) } })
+    let said = labels.count { item in
+      guard case .text(let text) = item.shape else { return false }
+      return wanted.contains { text.string.hasSuffix($0.words) }
+    }
+    return max(wanted.count - said, 0)
+  }
+
+  private struct Said: Hashable {
+    let step: NodeStep
+    let words: String
+  }
+
   /// How many arrows of clients have a line on them or through them.
   fileprivate var linesOverClients: Int {
     marks.compactMap(\.outside).count { end in arrows.contains { $0.visible.distance(to: end) < 5 } }

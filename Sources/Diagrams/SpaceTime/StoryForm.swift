@@ -75,6 +75,9 @@ struct StoryForm {
         story: story, whole: whole, options: options, plan: plan,
         callouts: plan.grid.hasMargin ? told.withoutEchoes : story.numbered(worthADisc))
       let (scene, panels) = form.scene(canvas)
+      // Where time runs right, names have room to be whole.
+      let isWide = plan.order.count > SpaceTimeFigure.mostStoryLanes || story.witness != nil
+      if isWide, !isForced, !form.hasWholeNames(scene) { continue }
       guard form.isLabelled(scene, panels) else {
         if !plan.grid.hasMargin || story.nodes.count <= 3 { first = first ?? scene }
         continue
@@ -97,6 +100,20 @@ struct StoryForm {
       if StoryFlaws.isSound(panels, in: scene), form.isLabelled(scene, panels) { return scene }
     }
     return nil
+  }
+
+  /// Whether the name of each lane stands above it, in however many lines.
+  private func hasWholeNames(_ scene: Scene) -> Bool {
+    plan.order.map(story.timeline.name).allSatisfy { name in
+      let lines = scene.items.compactMap { item -> String? in
+        if case .text(let text) = item.shape, item.tag.kind == .laneName, item.tag.node == name {
+          text.string
+        } else {
+          nil
+        }
+      }
+      return lines.joined().filter { !$0.isWhitespace } == name.filter { !$0.isWhitespace }
+    }
   }
 
   /// Whether enough messages have found room for their words.

@@ -56,7 +56,8 @@ struct StoryPlan {
   private static let remarksBelow = 40.0
   /// The tilts that are tried for a gist, with their handicaps. Between close lanes few messages need to be steep to stand apart.
   private static let gistTilts = (
-    ofMany: [(21.5, 0.0), (tilts.most, 0)], ofFew: [(tilts.most, 0.0), (30, 1), (36, 2), (42, 3), (48, 4)]
+    ofMany: [(21.5, 0.0), (tilts.most, 0)], ofFew: [(tilts.most, 0.0), (30, 1), (36, 2), (42, 3), (48, 4)],
+    ofWitness: [(36.0, 0.0), (44, 1), (52, 2), (60, 3)]
   )
   /// In pixels, for a usual latency.
   private static let leastFallOfMany = 58.0
@@ -150,7 +151,8 @@ struct StoryPlan {
     for arrangement in orders {
       let (order, excess, folding) = (arrangement.order, arrangement.excess, Folding(gist: arrangement.lines))
       var scale = 0.0
-      for (tilt, handicap) in folding.arrows.count <= few ? gistTilts.ofFew : gistTilts.ofMany {
+      let ofGist = folding.arrows.count <= few ? gistTilts.ofFew : gistTilts.ofMany
+      for (tilt, handicap) in story.witness == nil ? ofGist : gistTilts.ofWitness {
         var grid = grid
         grid.tilt = tilt
         // Where the page limits the scale, a steeper way is the same again.

@@ -24,7 +24,7 @@ struct FirstDifference: CourseSentence {
   func told(in words: Wording, besides others: Wording, called label: String) -> String {
     let when = divergence.at == .zero ? "from the start" : "at \(divergence.at)"
     let at = "first difference \(when)\(isShifted ? ", timing aside" : "")"
-    let unlike = !divergence.isLater ? "but not" : isShifted ? "in another order than" : "sooner than"
+    let unlike = divergence.isLater ? "sooner than" : "but not"
     switch (here?.told(in: words), there?.told(in: others)) {
     case (let here?, let there?) where here != there && here == there.replacing(" sends ", with: " sends a falsified "):
       return "\(at): \(here); \(label): an honest one"
@@ -33,6 +33,9 @@ struct FirstDifference: CourseSentence {
       return "\(at): \(words)"
     case (let here?, let there?) where here == there: return "\(at): \(here), in another way than in \(label)"
     case (let here?, let there?) where isFirstHere && isFirstThere: return "\(at): \(here); \(label): \(there)"
+    case _ where divergence.isLater && isShifted:
+      guard let node = here?.node else { return at }
+      return "\(at): the order of events at \(words.name(node))"
     case (let here?, _) where isFirstHere:
       return "\(at): \(here), \(unlike) in the first run"
     case (_, let there?):
