@@ -302,7 +302,7 @@ struct CompactRun {
     Self.drawCandidacy(area, isCandidate ? .candidate : .preCandidate, orientation, of: name, on: &canvas)
   }
 
-  /// So small, two hatchings would look alike: a pre-candidate has none, and broken edges.
+  /// So small, two hatchings look alike: a pre-candidate has broken edges too.
   ///
   /// - Parameter name: nil in the legend.
   static func drawCandidacy(
@@ -312,14 +312,13 @@ struct CompactRun {
     let layer: Canvas.Layer = name == nil ? .mark : .lane
     func tag(_ style: String) -> Tag { name == nil ? Tag(.legend) : Tag(.ribbon, node: name, style: style) }
     canvas.fill(.rect(area), theme.askFill, tag(role.word), in: layer)
-    if role == .candidate {
-      canvas.add(
-        .hatch(.rect(area), Hatch(theme.ask.opacity(0.55), width: 0.9, gap: 4.5, angle: 45)), tag("hatch"), in: layer)
-    }
+    let isCandidate = role == .candidate
+    let hatch = Hatch(theme.ask.opacity(0.55), width: 0.9, gap: isCandidate ? 4.5 : 8, angle: isCandidate ? 45 : -45)
+    canvas.add(.hatch(.rect(area), hatch), tag("hatch"), in: layer)
     let corners = area.corners
     for (start, end) in way == .down ? [(0, 3), (1, 2)] : [(0, 1), (3, 2)] {
       canvas.stroke(
-        .line(corners[start], corners[end]), theme.ask, width: 1, dash: role == .candidate ? [] : [2.5, 2], tag("edge"),
+        .line(corners[start], corners[end]), theme.ask, width: 1, dash: isCandidate ? [] : [2.5, 2], tag("edge"),
         in: layer)
     }
   }

@@ -32,7 +32,7 @@ public struct ComparisonData: Sendable {
     public var title = ""
     /// Where the row stops because only routine follows; nil where it goes on to the end of the run.
     var stop: Elapsed?
-    /// How long a message usually takes in the slowest run of the sheet, so that all rows leave out alike.
+    /// How long a message usually takes in the slowest run of the sheet, or the middle one among many nodes, so that all rows leave out alike.
     var latency: Elapsed?
     /// That of its sheet.
     var shortestPeriod: Elapsed?

@@ -21,7 +21,10 @@ struct ComparisonSheet {
     self.data = data
     for row in data.rows.indices { self.data.rows[row].label = data.rows[row].label.tamed(to: 400) }
     let signs = DecisionSign.signs(for: data)
-    let latency = data.rows.compactMap(\.medianLatency).max()
+    let latencies = data.rows.compactMap(\.medianLatency).sorted()
+    // Among many nodes, the lines of one slow run are not worth smears in the others.
+    let isCrowded = latencies.count > 2 && data.rows.allSatisfy { $0.run.timeline.nodes.count > 5 }
+    let latency = isCrowded ? latencies[latencies.count / 2] : latencies.last
     let period = data.shortestPeriod
     for row in data.rows.indices {
       (self.data.rows[row].signs, self.data.rows[row].latency) = (signs, latency)

@@ -9,8 +9,8 @@ extension DrawnRun {
   /// stages. Nil where there is no such node, or where something goes wrong: that may be another node's story.
   var asWitnessed: DrawnRun? {
     guard mayRearrange, CausalChains.apply(to: self), facts.faults.isEmpty, facts.liars.isEmpty,
-      facts.violations.isEmpty,
-      facts.notes.isEmpty, coins == nil, facts.requests.count == 1, !arrows.contains(where: \.isLost)
+      facts.violations.isEmpty, facts.notes.isEmpty, coins == nil, facts.requests.count == 1,
+      !arrows.contains(where: \.isLost)
     else { return nil }
     let chains = CausalChains(in: self)
     guard let witness = chains.witness else { return nil }
@@ -25,9 +25,7 @@ extension DrawnRun {
       !facts.decided.contains { $0.node == step.node && $0.at == step.at }
     }
     guard lines.count <= CausalChains.crowd, chains.witness(of: lines) == witness, steps.allSatisfy(ends.contains)
-    else {
-      return nil
-    }
+    else { return nil }
     // The first line of what it is said to send arrives in the picture.
     let sent = steps.filter { $0.node == witness }.compactMap { chains.causality.sent[$0]?.map(\.end).min() }
     let last = (lines.map(\.end) + sent + told.map(\.at) + drawnInstants.filter { $0 < to }).reduce(from, max)
@@ -48,26 +46,32 @@ extension DrawnRun {
     }
   }
 
-  /// A run in which one node asks all others alike, round after round, on its lane and those of a few others: those of its remarks, and
-  /// those whose answers it has waited for longest. Nil where its messages are few, where anything goes wrong but at that node, or where not two lanes are spared.
-  var withFewParticipants: DrawnRun? {
-    guard mayRearrange, !facts.hasRoles, facts.cuts.isEmpty, facts.liars.isEmpty, facts.violations.isEmpty,
-      facts.transaction?.refuser == nil,
-      (StoryPlan.few + 1...2 * SpaceTimeFigure.mostStoryArrows).contains(arrows.count),
-      !arrows.contains(where: { $0.isLostByChance || $0.isDuplicate }), Set(facts.decided.map(\.value)).count == 1,
-      Set(facts.decided.map(\.node)).count == timeline.nodes.count,
-      let hub = showsGist
-        ? facts.transaction?.manager
-        : nodes.first(where: { node in arrows.allSatisfy { $0.source == node || $0.target == node } }),
-      facts.outages.allSatisfy({ $0.node == hub })
+  /// The node that asks all others alike, round after round, until all decide the same. Nil where anything goes wrong but at that node.
+  private func evenHub(_ causality: Causality) -> NodeID? {
+    func isOdd(_ arrow: Arrow) -> Bool {
+      arrow.isLostByChance || arrow.isDuplicate || arrow.fate == .onItsWay
+        || arrow.end - arrow.start > typicalLatency * CausalChains.reach
+    }
+    let center = nodes.first { node in arrows.allSatisfy { $0.source == node || $0.target == node } }
+    guard let hub = showsGist ? facts.transaction?.manager : center, facts.outages.allSatisfy({ $0.node == hub }),
+      facts.cuts.isEmpty, facts.liars.isEmpty, facts.violations.isEmpty, facts.transaction?.refuser == nil,
+      Set(facts.decided.map(\.value)).count == 1, Set(facts.decided.map(\.node)).count == timeline.nodes.count,
+      !arrows.contains(where: isOdd)
     else { return nil }
-    let (causality, remarks) = (Causality(self), caption.callouts.filter { contains($0.at) })
-    // Where the hub goes on by a timer, some node has not done as the others have.
+    // Where it goes on by a timer, some node has not done as the others have.
     let prompts = (nodeEvents[hub] ?? []).filter { $0.kind == .request || $0.kind == .restart }.map(\.step)
     let steps = causality.sent.keys.filter { $0.node == hub && !prompts.contains($0) }
-    guard steps.allSatisfy({ causality.cause(of: $0) != nil }),
-      !arrows.contains(where: { $0.fate == .onItsWay || $0.end - $0.start > typicalLatency * CausalChains.reach })
+    return steps.allSatisfy { causality.cause(of: $0) != nil } ? hub : nil
+  }
+
+  /// The run on the lane of the node that asks all others, and on those of a few of these: who has a remark or a client, and whose
+  /// answers it has waited for longest. Nil where there is no such node, messages are few, or not two lanes are spared.
+  var withFewParticipants: DrawnRun? {
+    guard mayRearrange, !facts.hasRoles,
+      (StoryPlan.few + 1...2 * SpaceTimeFigure.mostStoryArrows).contains(arrows.count)
     else { return nil }
+    let (causality, remarks) = (Causality(self), caption.callouts.filter { contains($0.at) })
+    guard let hub = evenHub(causality) else { return nil }
     let causes = arrows.filter { arrow in
       causality.changesReceiver(arrow) && remarks.contains { $0.at == arrow.end }
         || arrow.target == hub && causality.sent[arrow.arrival]?.count ?? 0 > 1

@@ -272,17 +272,8 @@ extension Panel {
         target: story.timeline.name(arrow.target), tellsLoss: tellsLoss, isEvident: isEvident,
         withTerm: style.labelsWithTerm && (!isPreVote || story.facts.isImported), carrying: cargo, in: story.dialect)
       // Among the requests of an enlargement a bare "x1" would not be known for an answer.
-      var whole = isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : withValue(words, of: arrow)
-      // Where pills say the term, a request has one name in all rounds.
-      if axes.orientation == .down, story.showsGist, axes.hasManyLanes, arrow.messageClass == .ask,
-        !style.labelsWithTerm, !arrow.isLost
-      {
-        whole.removeAll { $0 == "\(arrow.short) \(story.dialect.short(arrow.term))" }
-      }
-      // The ribbons of a witness say the value, and its remarks call messages by their names.
-      if story.witness != nil {
-        whole = whole.filter { $0 == "\(arrow.type) \(arrow.detail)" } + [arrow.type] + whole.suffix(1)
-      }
+      let whole =
+        isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : plain(withValue(words, of: arrow), of: arrow)
       // Between the close lanes of a story, that stands on a second line.
       let isToAll = standsForBroadcast(arrow) && (axes.orientation == .right || !axes.hasManyLanes)
       let toAll = isToAll ? whole.prefix(2).filter { $0 != cargo }.map { $0 + " to all" } : []
@@ -310,6 +301,17 @@ extension Panel {
     }
   }
 
+  /// Its words without those that would give one type of message several names in a story of many nodes.
+  private func plain(_ words: [String], of arrow: Arrow) -> [String] {
+    // The ribbons of a witness say the value, and its remarks call messages by their names.
+    if story.witness != nil {
+      return words.filter { $0 == "\(arrow.type) \(arrow.detail)" } + [arrow.type] + words.suffix(1)
+    }
+    let pillsSayTerm = axes.orientation == .down && story.showsGist && axes.hasManyLanes && !style.labelsWithTerm
+    guard pillsSayTerm, arrow.messageClass == .ask, !arrow.isLost else { return words }
+    return words.filter { $0 != "\(arrow.short) \(story.dialect.short(arrow.term))" }
+  }
+
   private func need(of arrow: Arrow, carrying cargo: String) -> LabelPlacer.Need {
     if speaksForItself(arrow) || story.isDuel && arrow.isAnswer && !cargo.isEmpty { return .always }
     // Of a round that has left before the page begins only scraps are seen, too close together for words.
@@ -335,7 +337,8 @@ extension Panel {
   private func headEdges(_ layout: ArrowLayout) -> [Segment] {
     let flight = layout.flight.end - layout.flight.start
     guard flight.length > 0 else { return [] }
-    let pen = Pen(layout.arrow, penWeight, theme: .light)
+    // In a story, the answer that completes a quorum has a larger head than its kind.
+    let pen = axes.orientation == .down ? pen(for: layout, .light) : Pen(layout.arrow, penWeight, theme: .light)
     let unit = flight * (1 / flight.length)
     let side = Point(-unit.y, unit.x) * (pen.half + 0.7)
     let (tip, back) = (layout.visible.end, layout.visible.end - unit * pen.length)
