@@ -59,7 +59,7 @@ struct StoryForm {
     let story = (options.enlargements ? begun.withoutShreddedEnd : nil) ?? begun
     if !isForced {
       let isCut = story.facts.cuts.contains { $0.stretch.from < story.to && $0.stretch.to > story.from }
-      let most = story.isOfFans ? SpaceTimeFigure.mostLanesOfFans : SpaceTimeFigure.mostStoryLanes
+      let most = story.isOfFans && !story.keepsEnds ? SpaceTimeFigure.mostLanesOfFans : SpaceTimeFigure.mostStoryLanes
       guard story.nodes.count <= most, !isCut, !story.hasBurstOfRequests else { return nil }
     }
     let callouts = SpaceTimeFigure.callouts(story, options).inOrderOfCrosses(in: story)
