@@ -55,6 +55,19 @@ extension NaiveChecks {
         && claim["lost"].flag == (ready.first?.dropped.isEmpty == false)
         && claim["alone"].flag == isEndedAlone(in: run, by: nodes, manager: ready.first?.target)
     },
+    "lacks votes": { run, claim in
+      guard let manager = claim["manager"].text, let at = claim["at_us"].number else { return false }
+      let before = run.events.prefix { $0.kind != "decide" }
+      func messages(_ kind: String) -> [NaiveRun.Message] {
+        before.filter { $0.kind == kind && $0.node == manager }.compactMap { $0.number("message") }
+          .compactMap { run.messages[$0] }
+      }
+      let asked = run.messages.values.filter { $0.source == manager && $0.sent < at }.map(\.target)
+      let silent = run.nodes.filter { asked.contains($0) && !messages("receive").map(\.source).contains($0) }
+      return at == run.events("decide", on: manager).first?.time && claim["nodes"].texts == silent
+        && !before.contains { ["drop", "crash", "pause"].contains($0.kind) }
+        && run.events("receive", on: manager).allSatisfy { $0.time <= at || $0.time - ($0.number("waited") ?? 0) >= at }
+    },
     "still wait": { run, claim in
       let faults = ["crash", "stop", "restart"]
       let waiting = run.nodes.filter { node in

@@ -13,7 +13,7 @@ import Timelines
 /// - of pre-votes that are asked for at once, only those of one node;
 /// - the requests of a candidate without a rival, a leader's first round, and the first that carries an entry;
 /// - the votes and acceptances that are lost while they are still needed, and all votes that die at a cut;
-/// - what a round of a transaction fails to bring to a participant;
+/// - what a round of a transaction fails to bring to a participant, and the votes for want of which its manager aborts;
 /// - the answers that grant the lease which the headline is about;
 /// - one round of a leader that leads on without a node that has crashed, with the answers of a majority at least, and what that node hears first when it is back;
 /// - whatever set one of these off.
@@ -67,6 +67,7 @@ struct Gist {
       kept.subtract(
         story.arrows.filter { $0.end > decision && !$0.isLost && !links.causality.changesReceiver($0) }.map(\.message))
     }
+    kept.formUnion(story.arrows.filter(story.isOverdue).map(\.message))
     kept.subtract(links.latecomers.map(\.message))
     kept.subtract(story.arrows.filter { story.isInLull(links.origin(of: $0).at) && !story.deposes($0) }.map(\.message))
     // Causes come before their effects.
@@ -85,6 +86,17 @@ struct Gist {
       let from = story.keepsEnds ? max(origin.at, story.from) : origin.at
       return Exchange(arrows: arrows, from: from, to: min(arrows.map(story.close).reduce(from, max), story.to))
     }.sorted { ($0.from, $0.arrows[0].message) < ($1.from, $1.arrows[0].message) }
+  }
+}
+
+extension DrawnRun {
+  /// Whether it is a vote that reaches the manager of a transaction after that has aborted for want of it.
+  func isOverdue(_ arrow: Arrow) -> Bool {
+    guard let transaction = facts.transaction, arrow.messageClass == .yes, arrow.target == transaction.manager,
+      !arrow.isLost, !arrow.isDuplicate, arrow.end >= facts.decided.first?.at ?? .never,
+      transaction.prepared.contains(where: { $0.node == arrow.source && $0.at == arrow.start })
+    else { return false }
+    return Episodes(of: facts).overdueVotes(in: transaction)?.nodes.contains(arrow.source) ?? false
   }
 }
 

@@ -57,6 +57,7 @@ extension Panel {
   func speaksForItself(_ arrow: Arrow) -> Bool {
     arrow.isTelling && rivals.isEmpty || arrow.isLost && !isLikeItsFan(arrow) || completesQuorum(arrow)
       || isReport(arrow) || arrow.isAnswer && qualifies(arrow) || tallies[arrow.message] != nil
+      || story.isOverdue(arrow)
   }
 
   /// Whether it is a vote that brings something of which a remark tells.

@@ -258,7 +258,7 @@ extension Panel {
     return inOrderOfLabels(wanted).map { layout in
       let arrow = layout.arrow
       let (pen, cargo) = (pen(for: layout, theme), cargo(of: arrow))
-      let tellsLoss = arrow.isLost && !isLikeItsFan(arrow)
+      let (tellsLoss, isOverdue) = (arrow.isLost && !isLikeItsFan(arrow), story.isOverdue(arrow))
       let isEvident = tellsLoss && axes.isEvident(arrow)
       let decides = completesQuorum(arrow) || tallies[arrow.message] != nil
       let decisiveWords =
@@ -280,7 +280,7 @@ extension Panel {
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
         words: self.words(of: arrow, called: words[0], whereHeld: held) + self.words(ofDeposing: arrow)
-          + self.words(ofSpentVote: arrow)
+          + self.words(ofSpentVote: arrow) + (isOverdue ? ["\(words[0]), too late", "too late"] : [])
           + (decides && !(story.dialect.capabilities.has(.decree) && !cargo.isEmpty)
             ? [tally ?? "\(arrow.short): \(quorum(completedBy: arrow))"] : [])
           + decisiveWords + toAll + wordsWithCommit(of: arrow) + (whole.isEmpty ? words : whole),
@@ -289,7 +289,7 @@ extension Panel {
           messageClass: arrow.messageClass, type: arrow.type,
           traits: [
             tellsLoss, arrow.isUnread, arrow.isTelling, isEvident, decides || !decisiveWords.isEmpty, qualifies(arrow),
-            toAll.isEmpty,
+            toAll.isEmpty, isOverdue,
           ],
           fan: cargo.isEmpty ? nil : fan(arrow)),
         name: cargo.isEmpty ? arrow.type : cargo, weight: pen.labelWeight,

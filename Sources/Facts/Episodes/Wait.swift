@@ -85,6 +85,29 @@ extension Episodes {
     return absences.count == silent.count ? absences : []
   }
 
+  /// Of a simulated manager that aborts though nothing has gone wrong: whom it has asked and has not heard by then. O(events).
+  package func overdueVotes(in transaction: Transaction) -> OverdueVotes? {
+    guard let decision = facts.decided.first, decision.node == transaction.manager,
+      facts.text(decision.value) == RunFacts.abort, !facts.isImported, facts.begin == .zero, facts.liars.isEmpty,
+      facts.faults.allSatisfy({ $0.from > decision.at })
+    else { return nil }
+    // A vote may have come, and wait for a manager that is busy.
+    guard
+      !facts.header.settings.contains(where: {
+        ["disk", "service"].contains($0.key) && Elapsed(parsing: $0.value) != .zero
+      })
+    else { return nil }
+    var (asked, heard) = (Set<NodeID>(), Set<NodeID>())
+    for event in facts.events(from: .zero, to: decision.at).prefix(while: { $0.kind != .decide }) {
+      if event.kind == .drop { return nil }
+      guard event.node == decision.node, event.isMessage else { continue }
+      let message = facts.message(event.message)
+      if event.kind == .send { asked.insert(message.target) } else { heard.insert(message.source) }
+    }
+    let nodes = asked.subtracting(heard).sorted()
+    return nodes.isEmpty ? nil : OverdueVotes(decision: decision, nodes: nodes)
+  }
+
   /// Who was prepared and did not hear the decision of the manager by the end; nil when all did.
   package func unheard(in transaction: Transaction) -> UnheardDecision? {
     guard let decision = facts.decided.first(where: { $0.node == transaction.manager }),
@@ -96,6 +119,20 @@ extension Episodes {
       $0 != transaction.manager && transaction.ends[Int($0.index)] == nil && !down.contains($0)
     }
     return nodes.isEmpty ? nil : UnheardDecision(decision: decision, nodes: nodes.sorted())
+  }
+}
+
+/// An abort of the manager, which has not heard these nodes answer.
+package struct OverdueVotes: Hashable, Claimable {
+  package var decision: Decision
+  /// In node order.
+  package var nodes: [NodeID]
+
+  package var claims: [Claim] {
+    let fields: [Claim.Argument] = [
+      .init("manager", .node(decision.node)), .init("at", .time(decision.at)), .init("nodes", .nodes(nodes)),
+    ]
+    return [decision.claim, Claim("lacks votes", fields)]
   }
 }
 

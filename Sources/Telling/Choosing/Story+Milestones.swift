@@ -99,7 +99,9 @@ extension Story {
       if let back = draft.sentence as? ComesBack { return !resumed.contains(back.outage) }
       guard let first = draft.sentence as? DecidesValue, !first.isAll else { return true }
       let others = drafts.filter { $0.at == draft.at && $0.node == draft.node }.map(\.sentence)
-      if others.contains(where: { $0 is Answers || $0 is DecidesAtRestart }) { return false }
+      if others.contains(where: { $0 is Answers || $0 is DecidesAtRestart || $0 is AbortsAfterWaiting }) {
+        return false
+      }
       let deciders = zip(first.decision.nodes, first.decision.hearings)
       return !steps.contains { step in
         deciders.contains { $0 == step.node && $1 == step.at }

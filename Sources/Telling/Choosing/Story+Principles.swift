@@ -77,7 +77,7 @@ extension Remark {
     case is EntryOverwritten: .overwrite
     case is PreparedFirst: .preparation
     case is WaitsForManager: .blocking
-    case is DecidesFirst, is ManagerDecides: .decision
+    case is DecidesFirst, is ManagerDecides, is AbortsAfterWaiting: .decision
     case let decided as DecidesValue: decided.isAll ? .agreement : .decision
     case is AllDecided, is AllHaveEnded, is HonestAgree: .agreement
     case is Tosses: .toss

@@ -19,6 +19,7 @@ extension Story {
       return WaitBehindCut(transaction: transaction, held: held)
     }
     if let unvoted = abortWithoutVote(in: transaction) { return unvoted }
+    if let overdue = episodes.overdueVotes(in: transaction) { return AbortsAfterWaiting(overdue: overdue) }
     guard isEnded, !transaction.prepared.isEmpty else { return nil }
     return end(of: transaction)
   }
@@ -77,6 +78,10 @@ extension Story {
       drafts.append(
         Draft(
           DecidesAtRestart(outage: outage, decision: decision), at: decision.at, node: decision.node, Weight.decides))
+    }
+    if let overdue = episodes.overdueVotes(in: transaction) {
+      let (at, node) = (overdue.decision.at, overdue.decision.node)
+      drafts.append(Draft(AbortsAfterWaiting(overdue: overdue), at: at, node: node, Weight.decides))
     }
     if let held = episodes.heldBack(in: transaction), let first = held.ends.first {
       drafts.append(

@@ -131,6 +131,33 @@ struct AbortsWithoutVote: Headline {
   }
 }
 
+/// "M does not get C’s vote in time, and decides “abort”"; "The votes of C and D have not come, so M decides “abort”."
+struct AbortsAfterWaiting: Headline, Remark {
+  let overdue: OverdueVotes
+
+  private var isOne: Bool { overdue.nodes.count == 1 }
+
+  private func votes(_ words: Wording) -> String {
+    isOne ? "\(words.possessive(overdue.nodes[0])) vote" : "the votes of \(words.list(overdue.nodes))"
+  }
+
+  func wordings(in words: Wording) -> [String] {
+    let end = "\(words.decide.one) “\(words.text(overdue.decision.value, limit: 24))”"
+    let lack = isOne ? "a vote is" : "\(Wording.count(overdue.nodes.count, "vote")) are"
+    return [
+      "\(words.name(overdue.decision.node)) does not get \(votes(words)) in time, and \(end)",
+      Wording.capitalised("\(lack) missing, and the \(words.manager.one) \(end)"),
+    ]
+  }
+
+  func told(in words: Wording) -> Prose {
+    let lack = isOne ? "\(votes(words)) has" : Wording.capitalised("\(votes(words)) have")
+    return say(
+      "\(lack) not come, so ", "\(words.name(overdue.decision.node)) \(words.decide.one)",
+      " “\(words.text(overdue.decision.value, limit: 24))”.")
+  }
+}
+
 /// "A, B and C are prepared and can neither commit nor abort while M is down."
 struct WaitsForManager: Remark {
   let wait: Wait
