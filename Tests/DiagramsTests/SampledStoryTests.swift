@@ -42,14 +42,23 @@ struct SampledStoryTests: SpaceTimeCases {
     }
   }
 
+  @Test func `the narrow bands of two stages differ without colour`() throws {
+    let scene = try scene(run("pbft", seed: 7_975, ["nodes": "7"])) { $0.theme = .print }
+    let bands = scene.items.filter { $0.tag.kind == .panel && $0.tag.style == "stage" }
+    let edges = bands.count { if case .stroke = $0.shape { true } else { false } }
+    // Five nodes have two bands each, of which the later has two edges.
+    #expect(edges == 10 && bands.count == 20)
+  }
+
   @Test(arguments: ["three-phase-commit", "raft-leader-crash", "raft-election"])
-  func `the legend names every node that has no lane`(name: String) throws {
+  func `the bundle or the legend names every node that has no lane`(name: String) throws {
     var bundles = 0
     for (run, scene, call) in try pictures(of: name) where runsDown(scene) {
       let absent = run.nodeIDs.map(run.name).filter { !lanes(in: scene).contains($0) }
       guard !absent.isEmpty else { continue }
       bundles += 1
-      #expect(text(.legendText, in: scene).contains(absent.joined(separator: ", ") + ": "), "\(call)")
+      let named = words(in: scene) { $0.kind == .legendText || $0.kind == .roleWord }
+      #expect(named.count { $0.hasPrefix(absent.joined(separator: ", ") + ": ") } == 1, "\(call)")
     }
     #expect(bundles > 2)
   }

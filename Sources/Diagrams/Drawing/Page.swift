@@ -154,6 +154,10 @@ struct Page {
     guard !entries.isEmpty else { return y }
     canvas.stroke(
       .line(Point(left, y), Point(right, y)), canvas.theme.hair, width: 1, Tag(.grid), in: .ground)
+    let widths = entries.map { $0.swatchWidth + 7 + canvas.width($0.words, size: Metrics.labelSize) }
+    // Entries move closer where that saves the last from a row of its own.
+    let slack = (right - left - widths.reduce(0, +)) / Double(max(entries.count - 1, 1))
+    let gap = (14..<22).contains(slack) ? slack - 0.01 : 22
     var row = y + 24
     var x = left
     for entry in entries {
@@ -171,7 +175,7 @@ struct Page {
         lines: lines, size: Metrics.labelSize, leading: 16, color: canvas.theme.muted,
         at: Point(x + entry.swatchWidth + 7, row + 4), Tag(.legendText))
       row += 16 * Double(max(lines.count - 1, 0))
-      x += needed + 22
+      x += needed + gap
     }
     return row + 22
   }

@@ -17,7 +17,7 @@ struct Arrangement {
   /// The best few for the story of a gist or of a witness; none for any other.
   static func all(for story: DrawnRun, _ given: [NodeID], isFixed: Bool) -> [Arrangement] {
     if story.showsGist { return ofGist(story, given, isFixed: isFixed) }
-    guard story.isOfFans, let lines = story.chosen else { return [] }
+    guard story.isDistilled, let lines = story.chosen else { return [] }
     return LaneOrder.choices(for: story, given, arrows: lines, votes: voteCosts).map {
       Arrangement(order: $0, excess: $1, lines: lines)
     }

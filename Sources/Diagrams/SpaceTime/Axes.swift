@@ -56,3 +56,10 @@ extension Axes {
     return abs(source - target) == 1 && (target == 0 || target == lanes.count - 1)
   }
 }
+
+extension Rect {
+  /// The two edges of a ribbon that run with time.
+  func sides(along way: FigureOptions.Orientation) -> [Path] {
+    (way == .down ? [(0, 3), (1, 2)] : [(0, 1), (3, 2)]).map { .line(corners[$0], corners[$1]) }
+  }
+}

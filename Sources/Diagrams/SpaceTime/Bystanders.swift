@@ -14,6 +14,7 @@ struct Bystanders {
   static let width = 44.0
   /// Of the words in the row; a longer line is hard to read.
   private static let mostLetters = 85
+  private static let styleOfWords = "who the bystanders are"
 
   /// Nil where there are none, or a cut parts one of them from the last of `lanes`, below which they stand.
   init?(_ nodes: Set<NodeID>, below lanes: [NodeID], of story: DrawnRun) {
@@ -64,9 +65,17 @@ struct Bystanders {
     return row
   }
 
-  /// The same where time runs down. Its title stands on the `baseline` of the names if these leave room; who they are is left to ``legend(in:)``.
-  func draw(atX x: Double, baseline: Double, _ time: TimeMap, on canvas: inout Canvas) -> Rect {
-    drawLines(time, without: nil, on: &canvas) { Point(x + $1, $0) }
+  /// The same where time runs down. Its title stands on the `baseline` of the names if these leave room, and who they are in its longest part.
+  func draw(atX x: Double, baseline: Double, _ time: TimeMap, _ story: DrawnRun, on canvas: inout Canvas) -> Rect {
+    let (words, longest) = (words(in: story), time.windows.max { $0.end - $0.start < $1.end - $1.start })
+    let half = canvas.width(words, size: Metrics.smallSize) / 2 + 6
+    let middle = longest.flatMap { $0.end - $0.start > 2 * half + 24 ? ($0.start + $0.end) / 2 : nil }
+    drawLines(time, without: middle.map { ($0 - half, $0 + half) }, on: &canvas) { Point(x + $1, $0) }
+    if let middle {
+      canvas.text(
+        words, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(x + 4, middle), anchor: .middle,
+        angle: -90, Tag(.roleWord, style: Self.styleOfWords))
+    }
     let names = canvas.items.compactMap { item -> Double? in
       if case .text(let name) = item.shape, item.tag.kind == .laneName { OrientedBox(name).bounds.minX } else { nil }
     }
@@ -81,14 +90,18 @@ struct Bystanders {
   }
 
   /// "C, G: followers, without their messages".
-  func legend(in story: DrawnRun) -> Page.LegendEntry {
+  private func words(in story: DrawnRun) -> String {
     let names = nodes.map(story.timeline.name).joined(separator: ", ")
     let who = names.count <= 24 ? names + ":" : Wording.word(nodes.count)
-    let words =
-      story.hub == nil
+    return story.hub == nil
       ? "\(who) \(story.dialect.noun(.follower).many), without their messages"
       : "\(who) participants that \(story.dialect.words[.decide].many) the same"
-    return Page.LegendEntry(words: words, swatchWidth: 8) { canvas, point in
+  }
+
+  /// Of the column; nil where `canvas` has its words in it.
+  func legend(in story: DrawnRun, on canvas: Canvas) -> Page.LegendEntry? {
+    if canvas.items.contains(where: { $0.tag.style == Self.styleOfWords }) { return nil }
+    return Page.LegendEntry(words: words(in: story), swatchWidth: 8) { canvas, point in
       for offset in offsets {
         let line = Path.line(point + Point(4 + offset, -8), point + Point(4 + offset, 8))
         canvas.stroke(line, canvas.theme.rule, width: 0.8, Tag(.legend), in: .mark)

@@ -82,8 +82,8 @@ extension DrawnRun {
     let round = arrows.first { $0.messageClass == .append && $0.start < trigger && trigger < $0.end }
     let isAsked = trigger == asked
     let first = round.flatMap { isAsked || $0.start <= victory ? nil : $0.start } ?? trigger
-    // Before its cross, the ribbon of a leader has room for its word.
-    let airs = (first == firstFault ? [7] : []) + [4]
+    // Before its cross, the ribbon of a leader has room for its word; many lanes have a larger scale.
+    let airs = (first == firstFault ? [timeline.nodes.count > 5 ? 5 : 7] : []) + [4]
     let starts = airs.map { first - Elapsed(microseconds: typicalLatency.microseconds * Int64($0) / 6) }
     return starts.first { victory < $0 && $0 < to }.map { part(from: $0, to: to) } ?? self
   }

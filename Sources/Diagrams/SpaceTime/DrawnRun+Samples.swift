@@ -95,8 +95,8 @@ extension DrawnRun {
   /// Beside a witness, the stages of the others are narrow bands: its lines have to pass them.
   func hasRibbon(_ stage: Stage) -> Bool { witness ?? stage.node == stage.node }
 
-  /// Whether its story is of a few broadcasts and what comes back, so that several orders and scales are tried for it.
-  var isOfFans: Bool { showsGist || witness != nil || hub != nil }
+  /// Whether it is a gist, or follows a witness or a hub: its story is then of a few broadcasts and what comes back, so that several orders and scales are tried for it.
+  var isDistilled: Bool { showsGist || witness != nil || hub != nil }
 
   /// The nodes beside whose lanes a story leaves more room: most lines and words are there.
   var hubs: Set<NodeID> {

@@ -188,9 +188,9 @@ struct LabelPlacer {
           swap(&request, &left[index])
         }
       }
-      // Among few lines an answer that looks like one with words is not worth a bad place.
-      let isKnown =
-        manner == .sparse && [.yes, .ok].contains(request.group.messageClass) && worded.contains(request.group)
+      // Among few lines, neither an answer that looks like one with words nor the other side of a fan is worth a bad place.
+      let isLikeAnother = [.yes, .ok].contains(request.group.messageClass) && worded.contains(request.group)
+      let isKnown = manner == .sparse && (isLikeAnother || request.twins != nil && named[request.fan] != nil)
       let isRequired = request.need == .always || request.need == .onceInFan && named[request.fan] == nil && !isKnown
       if let text = best(
         for: request, isRequired: isRequired, limit: isKnown && !isRequired ? Self.limit / 2 : Self.limit, on: canvas)

@@ -135,7 +135,7 @@ private struct Tangle {
         weight: $0.isLostByChance || types[$0.type]?.count == 1 && $0.messageClass != .append
           ? 4 : elects($0) ? 2.5 : 1,
         isVote: $0.messageClass == .ask || $0.messageClass == .yes,
-        isCounted: story.isOfFans && [.ask, .yes, .ok].contains($0.messageClass))
+        isCounted: story.isDistilled && [.ask, .yes, .ok].contains($0.messageClass))
     }
     meetings = lines.indices.flatMap { one in
       lines.indices[..<one].filter {

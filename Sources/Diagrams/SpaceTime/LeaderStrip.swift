@@ -345,7 +345,7 @@ struct LeaderStrip {
       return drawWords(of: block, in: time.unfolded(rect), on: theme.panel, &canvas)
     }
     // Of a hatch there would be specks.
-    if block.isNone, rect.width < (story.isChronicle ? 3.5 : 6) {
+    if block.isNone, rect.width < 6 {
       let tick = Rect(center: rect.center, width: max(rect.width, 1.5), height: rect.height)
       return canvas.fill(.rect(tick), theme.fail, Tag(.strip, style: "none"), in: .band)
     }

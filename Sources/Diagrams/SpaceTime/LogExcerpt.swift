@@ -109,7 +109,7 @@ struct LogExcerpt {
       Tag(.decoration, style: "entry"), in: .lane)
     let value = story.timeline.text(cell.entry.value)
     let lines: [(words: String, y: Double, weight: TextRun.Weight, color: Color)] = [
-      ("\(cell.index), \(story.dialect.short(cell.entry.term))", box.minY - 4, .regular, theme.muted),
+      ("index \(cell.index), \(story.dialect.short(cell.entry.term))", box.minY - 4, .regular, theme.muted),
       (value.isEmpty ? "–" : value, box.center.y + 4, .semibold, theme.ink),
       (cell.words, box.maxY + 13, .semibold, colors?.1 ?? theme.ink),
     ]

@@ -57,7 +57,7 @@ extension Panel {
       let whose = senders.count > 1 ? " of \(Wording.count(senders.count, who, plural: who))" : ""
       let counted =
         count == 1
-        ? "\(length) with one \(kind)round" : "\(count.formattedWithSeparators) \(kind)rounds\(whose) in \(length)"
+        ? "one \(kind)round in these \(length)" : "\(count.formattedWithSeparators) \(kind)rounds\(whose) in \(length)"
       // "2 rounds" alone would be a riddle, and single messages among equals are no rounds.
       let areRounds = story.facts.hasRoles || count < rounds.count
       return (kind.isEmpty || !areRounds ? [] : [counted]) + leftOut

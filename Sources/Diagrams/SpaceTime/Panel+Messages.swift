@@ -94,7 +94,7 @@ extension Panel {
       CausalChains.apply(to: story) && story.nodes.count > 4 && story.facts.tellsOfDecisions && !story.showsChains
       && arrows.count <= 42 && style.labels == .all
     let isSparse =
-      axes.orientation == .down ? story.hasTwoPhases || story.isOfFans : story.showsChains && arrows.count <= 30
+      axes.orientation == .down ? story.hasTwoPhases || story.isDistilled : story.showsChains && arrows.count <= 30
     if story.showsGist || isSparse || isDecided { return .gist }
     return axes.hasManyLanes && (axes.orientation == .right || arrows.count > 16) ? .fine : .full
   }

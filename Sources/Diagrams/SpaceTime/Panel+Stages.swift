@@ -84,7 +84,7 @@ extension Panel {
   func drawQuietStages(on canvas: inout Canvas) {
     for (rect, stage) in quietStages {
       let tag = Tag(.panel, node: story.timeline.name(stage.node), style: "stage")
-      canvas.fill(.rect(rect), stage.look.tintUnderLane(canvas.theme), tag, in: .band)
+      stage.look.draw(band: rect, axes.orientation, tag, on: &canvas)
     }
   }
 
@@ -137,8 +137,14 @@ extension StateLook {
   /// In the colour of a candidate, one who only waits would seem to stand.
   fileprivate func tint(_ theme: Theme) -> Color { self == .probing ? theme.appendFill : fill(theme) }
 
-  /// Faint enough for the line of a lane to keep its contrast on it.
-  fileprivate func tintUnderLane(_ theme: Theme) -> Color { theme.paper.mixed(with: tint(theme), by: 0.9) }
+  private var hasEdges: Bool { self != .ruling && self != .probing }
+
+  /// Faint enough for the line of a lane to keep its contrast on it, and with edges where its ribbon would have them.
+  fileprivate func draw(band rect: Rect, _ way: FigureOptions.Orientation, _ tag: Tag, on canvas: inout Canvas) {
+    let theme = canvas.theme
+    canvas.fill(.rect(rect), theme.paper.mixed(with: tint(theme), by: 0.9), tag, in: .band)
+    for side in hasEdges ? rect.sides(along: way) : [] { canvas.stroke(side, edge(theme), width: 0.6, tag, in: .band) }
+  }
 
   /// - Parameter name: nil in the legend.
   fileprivate func draw(
@@ -150,13 +156,9 @@ extension StateLook {
     if hatchesRibbon, let hatch = hatch(theme) {
       canvas.add(.hatch(.rect(rect), hatch), tag("hatch"), in: .lane)
     }
-    guard self != .ruling, self != .probing else { return }
-    let (first, last) = (Point(rect.minX, rect.minY), Point(rect.maxX, rect.maxY))
-    let (right, left) = (Point(rect.maxX, rect.minY), Point(rect.minX, rect.maxY))
-    for (start, end) in way == .down ? [(first, left), (right, last)] : [(first, right), (left, last)] {
+    for side in hasEdges ? rect.sides(along: way) : [] {
       canvas.stroke(
-        .line(start, end), edge(theme), width: hatchesRibbon ? 1.2 : 0.8, tag(hatchesRibbon ? "edge" : "outline"),
-        in: .lane)
+        side, edge(theme), width: hatchesRibbon ? 1.2 : 0.8, tag(hatchesRibbon ? "edge" : "outline"), in: .lane)
     }
   }
 }
@@ -168,7 +170,7 @@ extension Legend {
     return panels.flatMap(\.quietStages).map(\.stage).filter { named.insert($0.words).inserted }.map { stage in
       Page.LegendEntry(words: stage.words[0], swatchWidth: 10) { canvas, point in
         let band = Rect(center: point + Point(5, 0), width: 2 * Panel.quietStage, height: 15)
-        canvas.fill(.rect(band), stage.look.tintUnderLane(canvas.theme), Tag(.legend), in: .band)
+        stage.look.draw(band: band, .down, Tag(.legend), on: &canvas)
         canvas.stroke(
           .line(point + Point(5, -7.5), point + Point(5, 7.5)), canvas.theme.rule, width: 1.5, Tag(.legend), in: .mark)
       }

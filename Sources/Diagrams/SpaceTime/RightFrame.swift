@@ -170,6 +170,8 @@ struct RightFrame {
   /// From the last lane to the axis: more where a disc, or the words of a box, may have to stand between them.
   func roomBelow(for discs: [Discs.Disc]) -> Double {
     if story.enclosures(among: order).contains(where: { $0.placeOfWords(among: order)?.isBelow == true }) { return 42 }
+    // Between the last lane and a bundle, the wait of a successor may be measured.
+    if bystanders != nil, story.facts.leaderships.dropFirst().contains(where: { $0.node == order.last }) { return 38 }
     return order.count > 3 && discs.contains { $0.node ?? story.victor(at: $0.at) == order.last } ? 38 : 30
   }
 

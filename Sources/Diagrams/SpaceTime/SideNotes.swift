@@ -97,7 +97,7 @@ struct SideNotes {
     let places = callouts.map(panel.place)
     return callouts.indices.sorted { (places[$0], $0) < (places[$1], $1) }.reduce(into: []) { joined, index in
       let callout = callouts[index]
-      guard panel.story.isOfFans, let last = joined.last, last.tellsLoss == callout.tellsLoss,
+      guard panel.story.isDistilled, let last = joined.last, last.tellsLoss == callout.tellsLoss,
         !last.isAuthors, !callout.isAuthors,
         places[index] - panel.place(of: last) < Metrics.noteLeading * 0.75
       else { return joined.append(callout) }

@@ -19,7 +19,7 @@ enum SpaceTimeFigure {
   static let mostStoryArrows = 72
   static let mostStoryLanes = 7
   /// A few broadcasts and their answers make a story of so many lanes too, where its remarks have room in the margin.
-  static let mostLanesOfFans = 9
+  static let mostDistilledLanes = 9
   static let mostLanes = 60
   /// With more, the story of a real cluster is shreds, and no longer shows how long anything took.
   private static let mostTears = 5

@@ -26,7 +26,8 @@ enum StoryFlaws {
   /// The tangents of 15° and 25°.
   private static let slopes = 0.268...0.466
 
-  private static func cost(ofLinesIn panel: Panel) -> Double {
+  /// The part of that which is known before any word is placed.
+  static func cost(ofLinesIn panel: Panel) -> Double {
     let broken = panel.pills.reduce(0) { $0 + panel.lines(behind: $1) }
     // Every crossing is a knot, and that of a bold vote the worst.
     let crossings = panel.arrows.reduce(0) {
@@ -34,7 +35,8 @@ enum StoryFlaws {
     }
     let barePills = (panel.style.terms == .all ? 0 : 12) + (panel.style.hasCells ? 0 : 20)
     return Double(
-      5 * (broken + panel.linesOverClients) + 6 * panel.mergedLines + 6 * panel.clashingHeads + crossings + barePills)
+      5 * (broken + panel.linesOverClients) + 6 * (panel.mergedLines + panel.clashingHeads + panel.piercedHeads)
+        + crossings + barePills)
   }
 
   private static func cost(ofWordsIn panel: Panel, _ items: [Item]) -> Double {
@@ -97,6 +99,17 @@ extension Panel {
   fileprivate var clashingHeads: Int {
     let tips = arrows.filter(\.reachesTarget).map(\.visible.end)
     return tips.indices.count { index in tips[..<index].contains { ($0 - tips[index]).length < 7 } }
+  }
+
+  /// How many heads a line runs through that has no end at their node.
+  fileprivate var piercedHeads: Int {
+    arrows.filter(\.reachesTarget).count { own in
+      let (line, node) = (own.visible, own.arrow.target)
+      let head = line.end.toward(line.start, by: min(4 / max(line.length, 1), 1))
+      return arrows.contains { other in
+        other.arrow.source != node && other.arrow.target != node && other.visible.distance(to: head) < 5
+      }
+    }
   }
 
   /// How many messages between other nodes run behind a pill or within `air` pixels of it, and how many of its own node have an end under it.

@@ -59,7 +59,8 @@ struct StoryForm {
     let story = (options.enlargements ? begun.withoutShreddedEnd : nil) ?? begun
     if !isForced {
       let isCut = story.facts.cuts.contains { $0.stretch.from < story.to && $0.stretch.to > story.from }
-      let most = story.isOfFans && !story.keepsEnds ? SpaceTimeFigure.mostLanesOfFans : SpaceTimeFigure.mostStoryLanes
+      let most =
+        story.isDistilled && !story.keepsEnds ? SpaceTimeFigure.mostDistilledLanes : SpaceTimeFigure.mostStoryLanes
       guard story.nodes.count <= most, !isCut, !story.hasBurstOfRequests else { return nil }
     }
     let callouts = SpaceTimeFigure.callouts(story, options).inOrderOfCrosses(in: story)
@@ -74,7 +75,9 @@ struct StoryForm {
       let form = StoryForm(
         story: story, whole: whole, options: options, plan: plan,
         callouts: plan.grid.hasMargin ? told.withoutEchoes : story.numbered(worthADisc))
-      let (scene, panels) = form.scene(canvas)
+      guard let (scene, panels) = form.scene(canvas, budget: best.map { $0.cost - way.handicap } ?? .infinity) else {
+        continue
+      }
       // Where time runs right, names have room to be whole.
       let isWide = plan.order.count > SpaceTimeFigure.mostStoryLanes || story.witness != nil
       if isWide, !isForced, !form.hasWholeNames(scene) { continue }
@@ -96,7 +99,7 @@ struct StoryForm {
     for share in [0.93, 0.86, 0.79] {
       let form = StoryForm(
         story: story, whole: whole, options: options, plan: plan.flattened(to: share), callouts: callouts)
-      let (scene, panels) = form.scene(canvas)
+      guard let (scene, panels) = form.scene(canvas) else { continue }
       if StoryFlaws.isSound(panels, in: scene), form.isLabelled(scene, panels) { return scene }
     }
     return nil
@@ -126,11 +129,11 @@ struct StoryForm {
         $0.namesEveryType(in: scene.items) && $0.broadcasts(unlabelledIn: scene.items) == 0
       }
       if plan.order.count > SpaceTimeFigure.mostStoryLanes
-        || isNamed && story.isOfFans && story.timeline.nodes.count > 5
+        || isNamed && story.isDistilled && story.timeline.nodes.count > 5
       {
         return isNamed
       }
-      let least = story.isOfFans ? Self.leastLabelled.gist : Self.leastLabelled.narrow
+      let least = story.isDistilled ? Self.leastLabelled.gist : Self.leastLabelled.narrow
       return labelled * 100 >= all * least && panels.allSatisfy { $0.namesEveryType(in: scene.items) }
     }
     // Time that runs right has no more room for the words of a few messages.
@@ -139,7 +142,8 @@ struct StoryForm {
 
   // MARK: Layout
 
-  private func scene(_ canvas: Canvas) -> (Scene, [Panel]) {
+  /// Nil where the flaws of its lines alone cost the `budget`: most of the work is in placing the words.
+  private func scene(_ canvas: Canvas, budget: Double = .infinity) -> (Scene, [Panel])? {
     var canvas = canvas
     let page = Page(options)
     let drawn = Set(plan.columns.flatMap(\.arrows).map(\.message))
@@ -152,7 +156,7 @@ struct StoryForm {
     var panels: [Panel] = []
     var bottom = top
     for index in plan.columns.indices {
-      let (panel, end) = drawColumn(index, from: top, page, on: &canvas)
+      guard let (panel, end) = drawColumn(index, from: top, page, budget: budget, on: &canvas) else { return nil }
       panels.append(panel)
       bottom = max(bottom, end)
     }
@@ -163,8 +167,8 @@ struct StoryForm {
     let pale = Set(panels.flatMap(\.backdrop).map(\.arrow.message))
     let leftOut = Legend.entry(
       counting: spared.filter { !pale.contains($0.message) },
-      besides: story.chosen == nil || story.isOfFans ? [] : leftOut(besideChainIn: panels), opening: "not drawn")
-    let bundle = [listeners?.legend(in: story)].compactMap(\.self)
+      besides: story.chosen == nil || story.isDistilled ? [] : leftOut(besideChainIn: panels), opening: "not drawn")
+    let bundle = [listeners?.legend(in: story, on: canvas)].compactMap(\.self)
     let backlog = story.showsKeyMessages ? 0 : story.repliesToBacklog.count { !drawn.contains($0.message) }
     let replies = Wording.count(backlog, "more reply", plural: "more replies", digits: true)
     let waited: [Page.LegendEntry] = backlog == 0 ? [] : [.note("not drawn: \(replies) to what had waited")]
@@ -195,7 +199,9 @@ struct StoryForm {
   }
 
   /// Draws names, lanes, axis, and the remarks or their discs; returns the y below them.
-  private func drawColumn(_ index: Int, from top: Double, _ page: Page, on canvas: inout Canvas) -> (Panel, Double) {
+  private func drawColumn(_ index: Int, from top: Double, _ page: Page, budget: Double, on canvas: inout Canvas)
+    -> (Panel, Double)?
+  {
     let (column, grid) = (plan.columns[index], plan.grid)
     let (run, width) = (column.run, options.width / Double(grid.columns))
     // The words under the names stand clear of the first pill.
@@ -223,7 +229,7 @@ struct StoryForm {
       + (listeners == nil ? 0 : Bystanders.width)
     let firstLane = grid.firstLane + left + room + (grid.hasMargin && order.count == 2 && hasClients ? 40 : 0)
     let gap = grid.laneGap - (room + (grid.hasMargin ? 0 : shift)) / Double(max(order.count - 1, 1))
-    var axes = Axes(
+    let even = Axes(
       orientation: .down, time: time, lanes: order, positions: places(from: firstLane, gap: gap, canvas))
     var style = Panel.Style(
       paper: canvas.theme.paper, ribbon: Metrics.downRibbon, isOverview: false, labels: .all,
@@ -231,28 +237,16 @@ struct StoryForm {
     style.witness = story.witness
     style.backdrop =
       story.showsGist ? story.surplus(beside: column.arrows, on: order, time) : story.toldOfWitness(on: order)
-    let lastLane = axes.positions.last ?? firstLane
+    let lastLane = even.positions.last ?? firstLane
     let margin = story.stamps == nil ? 34 : Metrics.downNotesGap - 2
     let area = Rect(minX: Metrics.downAxis + left + 2, minY: start - 8, maxX: lastLane + margin, maxY: time.end + 6)
-    var panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
     // Words under the names need their room.
     let mayEase = voters.allSatisfy { $0 == 0 } && order.count > (column.arrows.count > Self.mostEasedAmongFour ? 4 : 3)
-    if mayEase, plan.columns.count == 1, panel.walls.isEmpty, let eased = LaneSpacing(of: panel).eased {
-      let other = Panel(run, axes: eased, style: style, arrows: column.arrows, area: area, canvas: canvas)
-      // Some lanes have moved closer, which must not cost many words.
-      if other.letters(on: canvas) * 6 >= panel.letters(on: canvas) * 5 { (axes, panel) = (eased, other) }
+    let found = panel(on: even, style, mayEase: mayEase, budget: budget, canvas) { [canvas] in
+      Panel(run, axes: $0, style: $1, arrows: column.arrows, area: area, canvas: canvas)
     }
-    if panel.hasMisleadingCell {
-      style.hasCells = false
-      panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
-    }
-    if story.showsGist, plan.columns.count == 1, panel.hasMisleadingPill {
-      style.terms = .ofCandidates
-      // Without pills on the voters, only its words say which of two rivals asks with the higher number.
-      let asked = Set(column.arrows.filter { $0.messageClass == .ask }.map(\.term))
-      if asked.count > 1, !story.dialect.capabilities.votesOnce { style.labelsWithTerm = true }
-      panel = Panel(run, axes: axes, style: style, arrows: column.arrows, area: area, canvas: canvas)
-    }
+    guard let panel = found else { return nil }
+    let axes = panel.axes
     // Names are cut alike in all columns: for the one whose lanes are closest.
     let slack = grid.hasMargin ? 0 : (shifts.reduce(0, max) - shift) / Double(max(order.count - 1, 1))
     panel.shadeWitness(from: top, on: &canvas)
@@ -267,7 +261,7 @@ struct StoryForm {
     // A disc may stand a little beyond the end of the plot, but not on a band.
     let band = own.isEmpty ? [] : [ends.band(below: panel)].compactMap(\.self)
     let inset = phases.isEmpty ? 30 : Phases.breadth + 26
-    let bundle = listeners?.draw(atX: Metrics.downAxis + left + inset, baseline: top + 16, time, on: &canvas)
+    let bundle = listeners?.draw(atX: Metrics.downAxis + left + inset, baseline: top + 16, time, story, on: &canvas)
     var lowest = 0.0
     panel.draw(
       on: &canvas, avoiding: phases + band + [bundle].compactMap(\.self) + notes.ties, with: own, page
@@ -281,6 +275,34 @@ struct StoryForm {
     let end = ends.draw(at: panel, isFirst: index == 0, isLast: index == plan.columns.count - 1, on: &canvas)
     // Several discs at the end of the run reach below its last instant.
     return (panel, max(end, notes.bottom, lowest - 2))
+  }
+
+  /// The panel on `axes` or on eased ones, without cells and pills that mislead; nil where its lines cost the `budget` on either.
+  private func panel(
+    on axes: Axes, _ style: Panel.Style, mayEase: Bool, budget: Double, _ canvas: Canvas,
+    laying lay: (Axes, Panel.Style) -> Panel
+  ) -> Panel? {
+    func plain(_ first: Panel) -> Panel {
+      var (panel, style) = (first, style)
+      if panel.hasMisleadingCell {
+        style.hasCells = false
+        panel = lay(panel.axes, style)
+      }
+      guard story.showsGist, plan.columns.count == 1, panel.hasMisleadingPill else { return panel }
+      style.terms = .ofCandidates
+      // Without pills on the voters, only its words say which of two rivals asks with the higher number.
+      let asked = Set(plan.columns[0].arrows.filter { $0.messageClass == .ask }.map(\.term))
+      if asked.count > 1, !story.dialect.capabilities.votesOnce { style.labelsWithTerm = true }
+      return lay(panel.axes, style)
+    }
+    let even = lay(axes, style)
+    let eased = mayEase && plan.columns.count == 1 && even.walls.isEmpty ? LaneSpacing(of: even).eased : nil
+    let other = eased.map { lay($0, style) }
+    let panels = ([even] + [other].compactMap(\.self)).map(plain)
+    guard budget.isInfinite || panels.contains(where: { StoryFlaws.cost(ofLinesIn: $0) < budget }) else { return nil }
+    // Some lanes have moved closer, which must not cost many words.
+    guard let other, other.letters(on: canvas) * 6 >= even.letters(on: canvas) * 5 else { return panels[0] }
+    return panels[1]
   }
 
   /// What the first of many lanes, or that of a transaction, moves to the right, so that the words of its clients have room beside the axis.

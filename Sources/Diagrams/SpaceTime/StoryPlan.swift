@@ -103,7 +103,7 @@ struct StoryPlan {
     let spare = story.showsKeyMessages ? nil : Folding(story, minimumRepeats: 3, sparing: backlog)
     var ways = spare.flatMap { $0.arrows.count <= few ? [way($0, single[0])] : nil } ?? []
     guard all.arrows.count <= (isForced ? SpaceTimeFigure.mostArrows : mostLines(of: story)) else { return ways }
-    if story.isOfFans, !all.arrows.isEmpty {
+    if story.isDistilled, !all.arrows.isEmpty {
       ways = single.flatMap { self.ways(for: story, orders, $0, hasRemarks: hasRemarks) }.sorted {
         $0.handicap < $1.handicap
       }
@@ -182,10 +182,10 @@ struct StoryPlan {
     func gap(_ room: Double) -> Double { room / Double(max(lanes - 1, 1)) }
     // Many lanes move closer to the axis, and to each other, to leave the remarks their place.
     let inset = Phases(of: story) == nil ? 0 : Phases.breadth
-    let first = Metrics.downFirstLane - (story.isOfFans ? 20 : lanes > 3 ? 10 : 0) + inset
-    let margin = story.isOfFans ? (lanes > 5 ? 218.0 : 232) : 262
+    let first = Metrics.downFirstLane - (story.isDistilled ? 20 : lanes > 3 ? 10 : 0) + inset
+    let margin = story.isDistilled ? (lanes > 5 ? 218.0 : 232) : 262
     let gaps = leastGapBesideRemarks
-    let least = !story.isOfFans ? gaps.usual : lanes > 6 ? gaps.ofMany : gaps.gist
+    let least = !story.isDistilled ? gaps.usual : lanes > 6 ? gaps.ofMany : gaps.gist
     let narrow = max(gap(width - first - margin), min(least, gap(width - first - 208)))
     let besideRemarks = Grid(
       columns: 1, hasMargin: true, firstLane: first,
@@ -251,9 +251,9 @@ struct StoryPlan {
     let (least, usual) = (scale(at: leastTilt), scale(at: Self.tilts.most))
     let ofFew = story.nodes.count > 3 ? Self.tilts.mostOfFewInFans : Self.tilts.mostOfFew
     let most = folding.arrows.count <= Self.few ? ofFew : Self.tilts.most
-    var scale = story.isOfFans ? scale(at: grid.tilt) : min(max(scale(at: Self.tilts.usual), apart), scale(at: most))
-    if grid.hasMargin, !story.isOfFans { scale = Self.stretched(scale, besideRemarksOf: whole) }
-    if !story.isOfFans, story.timeline.nodes.count > 3, folding.arrows.count <= Self.few {
+    var scale = story.isDistilled ? scale(at: grid.tilt) : min(max(scale(at: Self.tilts.usual), apart), scale(at: most))
+    if grid.hasMargin, !story.isDistilled { scale = Self.stretched(scale, besideRemarksOf: whole) }
+    if !story.isDistilled, story.timeline.nodes.count > 3, folding.arrows.count <= Self.few {
       scale = max(
         scale, Self.roomy(whole, upTo: usual * (grid.laneGap < 90 ? Self.mostStretch.close : Self.mostStretch.wide)))
     }
@@ -265,7 +265,7 @@ struct StoryPlan {
     while true {
       let columns = grid.columns == 1 ? [whole] : Self.halves(of: whole, folding, scale: scale)
       let maps = columns.map { TimeMap($0.time, scale: scale, start: 0) }
-      let height = story.isOfFans && scale > usual ? Self.usualHeight : grid.height
+      let height = story.isDistilled && scale > usual ? Self.usualHeight : grid.height
       let fits = maps.allSatisfy { $0.end <= height && $0.folds.count <= mostFolds }
       if fits && columns.count == grid.columns || takesAnyHeight && scale <= least {
         (self.grid, self.order, self.columns, self.scale) = (grid, order, columns, scale)
