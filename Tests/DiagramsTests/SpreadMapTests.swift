@@ -180,6 +180,20 @@ struct SpreadMapTests {
     #expect(shortcuts > 0 && scene.title.lowercased().hasPrefix(Wording.count(shortcuts, "shortcut")))
   }
 
+  @Test(arguments: [24, 36, 49, 64, 80, 100])
+  func `no shortcut runs under the disc of a third node`(count: Int) throws {
+    let seed = RandomRunLegibilityTests.seed(count) % 100_000
+    let scene = try drawn("gossip-push", seed: seed, ["topology=small-world", "nodes=\(count)"]).scene
+    let discs = scene.items.filter { $0.tag.kind == .pill }.compactMap(\.shape.path?.bounds)
+    for item in scene.items where item.tag.kind == .arrow && item.tag.style == "shortcut" {
+      let points = try #require(item.shape.path).elements.compactMap { element -> Point? in
+        if case .line(let point) = element { point } else { nil }
+      }
+      let covered = points.filter { point in discs.contains { ($0.center - point).length < $0.width / 2 - 0.5 } }
+      #expect(points.count > 3 && covered.isEmpty, "seed \(seed), from \(item.tag.node ?? "")")
+    }
+  }
+
   @Test(arguments: 0..<6 as Range<UInt64>)
   func `all names of a small world of few nodes stand outside its circle`(seed: UInt64) throws {
     let count = 14 + Int(seed)

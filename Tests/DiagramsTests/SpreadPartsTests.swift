@@ -62,7 +62,7 @@ struct SpreadPartsTests: SpaceTimeCases {
     let plots = SpreadPlots(data, .curve(numbers), [.coverage], left: 0, right: 500, canvas: canvas)
     _ = plots.drawCoverage(from: 0, height: 200, on: &canvas)
     let isNamed = canvas.items.contains {
-      if case .text(let text) = $0.shape { text.string == "expected" } else { false }
+      if case .text(let text) = $0.shape { text.string.hasSuffix("expected") } else { false }
     }
     #expect(isNamed == (numbers.count == 2))
     #expect(widths(of: Scenes.Tag(.lane, style: "expected"), on: canvas).isEmpty == (numbers.count < 2))

@@ -137,7 +137,7 @@ import Timelines
         Fifty nodes know after twelve rounds; the start is slow
         Pull gossip: each round, nodes that do not know ask one other node for news. Node 0 starts. Seed 7.
         **Half know by round 10.**
-        **49 tellings for 49 first hearings**, and none is wasted.
+        **49 tellings for 49 first hearings**; the price is 480 requests for news.
         **Ten nodes hear last**, in round 12.
         """)
   }

@@ -15,7 +15,11 @@ struct DistancePlot {
   /// From the line of those that never hear to the top of the plot.
   private static let belowUnreached = 18.0
 
-  private var farthest: Int { max(ground.distances.compactMap { $0 }.max() ?? 1, 1) }
+  /// The ends of its axes.
+  private var farthest: Int { Self.steps(upTo: ground.distances.compactMap { $0 }.max() ?? 1).last ?? 1 }
+  private var latest: Double {
+    data.axis.isInRounds ? Double(Self.steps(upTo: Int(data.lastPlace.rounded(.up))).last ?? 1) : data.lastPlace
+  }
   /// How far away those are that heard nothing.
   private var unreached: [Int] { data.unreached.compactMap { ground.distances[Int($0.index)] } }
 
@@ -24,17 +28,18 @@ struct DistancePlot {
   /// Draws from `top` on; returns the y below.
   func draw(from top: Double, on canvas: inout Canvas) -> Double {
     let what = data.axis.isInRounds ? "round" : "time"
-    canvas.drawHeading(["\(what) against distance"], at: Point(left, top), width: right - left)
+    canvas.drawHeading(
+      ["\(what) of hearing against distance", "\(what) against distance"], at: Point(left, top), width: right - left)
     let levels = levels()
     let words = levels.map(\.words) + (unreached.isEmpty ? [] : [wordForUnreached])
     let start = left + (words.map { canvas.width($0, size: Metrics.smallSize) }.max() ?? 0) + 10
-    let roof = top + (unreached.isEmpty ? 22 : 44)
+    let limit = limit
+    let roof = top + (unreached.isEmpty ? 22 : 44) + (limit == nil ? 0 : 14)
     let area = Rect(minX: start, minY: roof, maxX: right - 8, maxY: roof + height)
-    var labels = PlotLabels(area: area.inset(by: 2))
     drawGrid(levels, area, on: &canvas)
     drawUnreached(area, on: &canvas)
-    drawDots(area, &labels, on: &canvas)
-    if let limit { drawLimit(limit, area, &labels, on: &canvas) }
+    drawDots(area, on: &canvas)
+    if let limit { drawLimit(limit, area, y: top + 18, on: &canvas) }
     let source = ground.sources.count == 1 ? "the source" : "the nearest source"
     canvas.text(
       ground.hasAllLinks ? "links from \(source)" : "used links from \(source)", size: Metrics.smallSize,
@@ -45,17 +50,17 @@ struct DistancePlot {
   private func point(_ distance: Double, _ place: Double, in area: Rect) -> Point {
     Point(
       area.minX + distance / Double(farthest) * area.width,
-      area.maxY - (place - data.firstPlace) / (data.lastPlace - data.firstPlace) * area.height)
+      area.maxY - (place - data.firstPlace) / (latest - data.firstPlace) * area.height)
   }
 
-  /// 0 and at most five round numbers up to `most`.
+  /// 0 and at most six round numbers, the last of them `most` or more.
   private static func steps(upTo most: Int) -> [Int] {
-    let step = [1, 2, 5, 10, 20, 50, 100, 200, 500].first { most / $0 <= 5 } ?? 1_000
-    return Array(stride(from: 0, through: most, by: step))
+    let step = [1, 2, 3, 5, 10, 20, 30, 50, 100, 200, 300, 500].first { most <= 6 * $0 } ?? (most / 6_000 + 1) * 1_000
+    return Array(stride(from: 0, to: max(most, 1) + step, by: step))
   }
 
   private func levels() -> [(place: Double, words: String)] {
-    if data.axis.isInRounds { return Self.steps(upTo: Int(data.lastPlace)).map { (Double($0), "\($0)") } }
+    if data.axis.isInRounds { return Self.steps(upTo: Int(data.lastPlace.rounded(.up))).map { (Double($0), "\($0)") } }
     let (from, to) = (Instant(microseconds: Int64(data.firstPlace)), Instant(microseconds: Int64(data.lastPlace)))
     let step = TickStep.fitting(scale: height / (data.lastPlace - data.firstPlace), spacing: 26, upTo: to)
     return step.ticks(from: from, to: to).map { (Double($0.microseconds), "\(step.label($0)) \(step.unit)") }
@@ -70,7 +75,7 @@ struct DistancePlot {
         words, size: Metrics.smallSize, color: theme.muted, at: Point(area.minX - 9, y + 4), anchor: .end,
         Tag(.tick, style: "level"))
     }
-    for distance in Self.steps(upTo: farthest) {
+    for distance in Self.steps(upTo: ground.distances.compactMap { $0 }.max() ?? 1) {
       let x = point(Double(distance), 0, in: area).x
       canvas.stroke(.line(Point(x, area.minY), Point(x, area.maxY)), theme.hair, width: 1, Tag(.grid), in: .ground)
       canvas.text(
@@ -92,8 +97,8 @@ struct DistancePlot {
     }
   }
 
-  /// Nodes that share a place stand side by side, as far as their distance has room.
-  private func drawDots(_ area: Rect, _ labels: inout PlotLabels, on canvas: inout Canvas) {
+  /// Nodes that share a place stand side by side, as far as their distance has room, the larger with a rim of paper.
+  private func drawDots(_ area: Rect, on canvas: inout Canvas) {
     let theme = canvas.theme
     let radius = data.nodes.count <= SpreadMetrics.mostNumbers ? 3 : 1.6
     let dots = data.told.compactMap { hearer in
@@ -101,15 +106,17 @@ struct DistancePlot {
         (point(Double(distance), data.axis.place(hearer.time), in: area), hearer.isMisled ? "misled" : "told")
       }
     }
-    let room = min(0.6 * area.width / Double(farthest), 8)
+    let room = min(0.55 * area.width / Double(farthest), 20)
     let twins = Dictionary(grouping: dots.indices) { dots[$0].0 }
     for (index, (place, style)) in dots.enumerated() {
       let all = twins[place] ?? [index]
-      let step = min(3, room / Double(max(all.count - 1, 1)))
+      let step = min(max(2 * radius - 1, 3), room / Double(max(all.count - 1, 1)))
       let centre = place + Point((Double(all.firstIndex(of: index) ?? 0) - Double(all.count - 1) / 2) * step, 0)
       let outline = NodeDisc.outline(centre, style == "misled" ? radius * 1.4 : radius, misled: style == "misled")
+      if all.count > 1, step >= 1.5, radius >= 3 {
+        canvas.stroke(outline, theme.paper, width: 1.6, Tag(.halo), in: .mark)
+      }
       canvas.fill(outline, style == "told" ? theme.append : theme.fail, Tag(.mark, style: style), in: .mark)
-      labels.avoid(disc: centre, radius: radius * 1.4)
     }
   }
 
@@ -127,35 +134,19 @@ struct DistancePlot {
     return (Double(least.microseconds), ["fastest step: \(least)", "fastest step"])
   }
 
-  /// The line, named where there is room: below it, where no node can be, or else anywhere above.
-  private func drawLimit(
-    _ limit: (pace: Double, wordings: [String]), _ area: Rect, _ labels: inout PlotLabels, on canvas: inout Canvas
-  ) {
-    let most = min(Double(farthest), (data.lastPlace - data.firstPlace) / limit.pace)
-    let line = [point(0, data.firstPlace, in: area), point(most, data.firstPlace + most * limit.pace, in: area)]
-    canvas.stroke(.polyline(line), canvas.theme.rule, width: 1.3, dash: [4, 3], Tag(.lane, style: "limit"), in: .lane)
-    labels.avoid(line)
-    for (words, isBelow) in limit.wordings.prefix(2).map({ ($0, true) }) + limit.wordings.map({ ($0, false) }) {
-      let width = Self.sample + canvas.width(words, size: Metrics.smallSize)
-      let x = area.maxX - width / 2 - 3
-      let begins = (x - width / 2 - line[0].x) / (line[1].x - line[0].x)
-      let under = min(line[0].toward(line[1], by: min(max(begins, 0), 1)).y + 11, area.maxY - 9)
-      var places = [Point(x, under), Point(x, area.maxY - 9)]
-      if !isBelow {
-        let heights = stride(from: area.minY + 9, to: area.maxY, by: 4)
-        places += [Point(x, line[1].y - 10), Point(x, line[1].y - 20)]
-        places += heights.flatMap { [Point(area.minX + width / 2 + 3, $0), Point(x, $0)] }
-      }
-      guard let centre = labels.place(width: width, height: 11, at: places) else { continue }
-      // Its words may have to stand far from it, and begin with a piece of it.
-      let start = centre - Point(width / 2, 0)
-      canvas.stroke(
-        .line(start, start + Point(Self.sample - 4, 0)), canvas.theme.rule, width: 1.3, dash: [4, 3],
-        Tag(.decoration, style: "limit"), in: .lane)
-      canvas.text(
-        words, size: Metrics.smallSize, color: canvas.theme.muted, at: start + Point(Self.sample, 4),
-        halo: canvas.theme.paper, Tag(.label, style: "limit"))
-      return
+  /// The line, and its key at the height `y`.
+  private func drawLimit(_ limit: (pace: Double, wordings: [String]), _ area: Rect, y: Double, on canvas: inout Canvas)
+  {
+    func draw(_ start: Point, _ end: Point, _ tag: Tag) {
+      canvas.stroke(.line(start, end), canvas.theme.rule, width: 1.3, dash: [4, 3], tag, in: .lane)
     }
+    let most = min(Double(farthest), (latest - data.firstPlace) / limit.pace)
+    let end = point(most, data.firstPlace + most * limit.pace, in: area)
+    draw(point(0, data.firstPlace, in: area), end, Tag(.lane, style: "limit"))
+    draw(Point(left, y - 4), Point(left + Self.sample - 4, y - 4), Tag(.decoration, style: "limit"))
+    let words = limit.wordings.first { left + Self.sample + canvas.width($0, size: Metrics.smallSize) <= right }
+    canvas.text(
+      words ?? limit.wordings[limit.wordings.count - 1], size: Metrics.smallSize, color: canvas.theme.muted,
+      at: Point(left + Self.sample, y), Tag(.label, style: "limit"))
   }
 }

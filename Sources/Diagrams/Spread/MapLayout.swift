@@ -161,17 +161,25 @@ struct MapLayout {
       bent(start.toward(middle, by: share), end.toward(middle, by: share))
     }
     if steps(from: one, to: other) > 2 {
-      // Each end leaves towards the middle: a straight one would graze the arrows between the neighbours of its ends.
+      // Each end leaves towards the middle: a straight one would graze the arrows between the neighbours of its ends. Arcs that meet
+      // a circle squarely cross each other once at most, and only where they have to.
       func handles(of point: Point) -> [Point] {
-        [(0.3, 0.0), (0.55, 0), (0.15, 0), (0.35, 25), (0.35, -25), (0.75, 0)].map { pull, turn in
-          point + ((middle - point) * pull).rotated(degrees: turn)
+        let radius = (middle - point).length
+        // A short one has to get round the discs of the inner circle.
+        let least = radius - (radii?.lowerBound ?? radius) + 3 * size
+        let reach = min(max(length * (0.66 - 0.17 * length / radius), least), 0.7 * radius) / radius
+        return [(1.0, 0.0), (0.7, 0), (1.3, 0), (min(2, 0.9 / reach), 0), (1, 14), (1, -14), (0.8, 28), (0.8, -28)].map
+        { pull, turn in
+          point + ((middle - point) * (pull * reach)).rotated(degrees: turn)
         }
       }
       let curves =
         taken.isEmpty
-        ? [0.3, 0.45, 0.15, 0.6, 0.75].map(pulled)
+        ? zip(handles(of: start), handles(of: end)).prefix(4).map(bent)
         : handles(of: start).flatMap { first in handles(of: end).map { bent(first, $0) } }
-      return curves.cheapest { 100 * Double(touched(by: $0)) + Self.crowding(of: $0, beside: taken) }
+      // A chord that bends both ways for a little room is hard to follow.
+      func detour(_ way: [Point]) -> Double { (way[way.count / 2] - curves[0][curves[0].count / 2]).length / 12 }
+      return curves.cheapest { 100 * Double(touched(by: $0)) + Self.crowding(of: $0, beside: taken) + detour($0) }
     }
     guard isBraided, points.count > 4 else {
       return ([[start, end]] + [0.3, 0.5, 0.7].map(pulled)).cheapest { Double(touched(by: $0)) }

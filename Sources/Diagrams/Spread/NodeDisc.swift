@@ -102,7 +102,7 @@ extension Canvas {
     let (color, style) =
       hearer.isMisled ? (theme.fail, "lie") : isShortcut ? (theme.client, "shortcut") : (theme.append, "gossip")
     stroke(
-      path, color, width: isShortcut ? 1.45 * width : width, dash: hearer.isMisled ? [4, 2] : [],
+      path, color, width: isShortcut ? 0.7 * width : width, dash: hearer.isMisled ? [4, 2] : [],
       Tag(.arrow, message: Int(message.index), node: teller, style: style), in: layer,
       hint: layer == .message ? "\(teller) tells \(told)" : nil)
     if let head { fill(head, color, Tag(.arrowHead, message: Int(message.index), node: told, style: style), in: .head) }

@@ -74,7 +74,8 @@ struct SpreadPage {
     }
     let usual = map(isNarrow ? 1 : ground.shape == .smallWorld ? 0.69 : 0.64)
     // Many shortcuts part only in a large ring.
-    if ground.jumps ?? 0 > SpreadMetrics.fewShortcuts, let whole = map(1), whole.hasNumbers { return whole }
+    let few = SpreadMetrics.fewShortcuts * (data.nodes.count <= SpreadMetrics.mostWithLargeDiscs ? 2 : 1)
+    if ground.jumps ?? 0 > few, let whole = map(1), whole.hasNumbers { return whole }
     if ground.shape == .ring, usual?.isRoomy == false, options.width >= SpreadMetrics.roundAboutPlot,
       data.nodes.count > SpreadMetrics.mostWithLargeDiscs, let whole = map(1), whole.hasNumbers
     {
@@ -94,16 +95,17 @@ struct SpreadPage {
     var bottom = map.draw(from: top, on: &canvas)
     let left = isNarrow ? page.left : map.right + SpreadMetrics.gutter / 2
     var plot = DistancePlot(data: data, ground: map.ground, left: left, right: page.right)
-    // Beside a large ring it has the height that the remarks leave.
-    if !isNarrow, map.ground.jumps ?? 0 > 0 { plot.height = min(max(bottom - top - 250, plot.height), 210) }
-    var beside = plot.draw(from: isNarrow ? bottom + 24 : top, on: &canvas)
     // Where the headline tells neither of the speed limit nor of shortcuts it tells of the price, which then has to be seen.
-    if !isNarrow, !mapHasPlots, !map.ground.hasAllLinks, map.ground.jumps ?? 0 == 0 {
+    let showsPrice = !isNarrow && !mapHasPlots && !map.ground.hasAllLinks && map.ground.jumps ?? 0 == 0
+    // Otherwise it has the height that the remarks leave.
+    if !isNarrow, !showsPrice { plot.height = min(max(bottom - top - 200, plot.height), 240) }
+    var beside = plot.draw(from: isNarrow ? bottom + 24 : top, on: &canvas)
+    if showsPrice {
       let plots = SpreadPlots(data, expectation, [.messages], left: left, right: page.right, canvas: canvas)
       beside = plots.draw(from: beside + 30, on: &canvas)
     }
     // Remarks stand beside a map that leaves them room, and otherwise below all.
-    let hasRoom = !isNarrow && bottom - beside > 110
+    let hasRoom = !isNarrow && bottom - beside > 90
     if hasRoom { beside = drawRemarks(from: beside + 26, at: left, to: page.right, columns: 1, on: &canvas) - 14 }
     bottom = drawFoot(of: map, from: max(bottom, beside + 4), on: &canvas)
     if hasRoom { return bottom }
@@ -119,7 +121,7 @@ struct SpreadPage {
     let (plotHeight, words) = (
       plot.draw(from: 0, on: &trial), drawRemarks(from: 26, at: left, to: right, columns: 1, on: &trial)
     )
-    let hasRoom = plotHeight + words <= 350
+    let hasRoom = plotHeight + words <= 364
     let below = plot.draw(from: middle.y + 12 - (plotHeight + (hasRoom ? words : 0)) / 2, on: &canvas)
     let foot = drawFoot(of: ring, from: bottom, on: &canvas)
     guard hasRoom else { return drawRemarks(from: foot + 18, to: page.right, columns: 2, on: &canvas) }
@@ -129,12 +131,11 @@ struct SpreadPage {
 
   /// A map as wide as the page; below it hearings against distance, and the remarks beside those.
   private func draw(whole map: SpreadMap, from top: Double, on canvas: inout Canvas) -> Double {
-    let foot = drawFoot(of: map, from: map.draw(from: top, on: &canvas), on: &canvas) + 26
-    let middle = (page.left + page.right) / 2
-    let plot = DistancePlot(data: data, ground: map.ground, left: page.left, right: middle)
-    let bottom = plot.draw(from: foot, on: &canvas) + 8
-    return max(
-      bottom, drawRemarks(from: foot + 26, at: middle + SpreadMetrics.gutter, to: page.right, columns: 1, on: &canvas))
+    let (foot, middle) = (map.draw(from: top, on: &canvas) + 22, (page.left + page.right) / 2)
+    let plot = DistancePlot(data: data, ground: map.ground, left: page.left, right: middle, height: 120)
+    let bottom = plot.draw(from: foot, on: &canvas) + 4
+    let words = drawRemarks(from: foot + 44, at: middle + SpreadMetrics.gutter, to: page.right, columns: 1, on: &canvas)
+    return drawFoot(of: map, from: max(bottom, words), on: &canvas)
   }
 
   private func drawFoot(of map: SpreadMap, from top: Double, on canvas: inout Canvas) -> Double {

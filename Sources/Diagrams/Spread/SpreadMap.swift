@@ -260,7 +260,7 @@ struct SpreadMap {
       entries.append(SpreadLegend.arrow("who told it", theme.append))
     }
     if tellings.contains(where: { isShortcut($0.hearer) }) {
-      entries.append(SpreadLegend.arrow("by a shortcut", theme.client, width: 2.3))
+      entries.append(SpreadLegend.arrow("by a shortcut", theme.client, width: 1.2))
     }
     if !idleLinks.isEmpty {
       entries.append(

@@ -95,7 +95,7 @@ extension SpreadPlots {
       guard let centre = labels.place(width: width, height: 10, at: places) else { continue }
       canvas.text(
         words, size: Metrics.smallSize, weight: .medium, color: theme.ink, at: Point(centre.x, centre.y + 4),
-        anchor: .middle, tabular: true, Tag(.label, style: "coverage"))
+        anchor: .middle, halo: theme.paper, tabular: true, Tag(.label, style: "coverage"))
     }
   }
 
@@ -104,7 +104,8 @@ extension SpreadPlots {
     _ expected: [Point], beside measured: [Point], _ labels: inout PlotLabels, on canvas: inout Canvas
   ) {
     guard expected.count > 1, measured.count > 1 else { return }
-    let words = "expected"
+    // A line that the measured one covers cannot be pointed at.
+    let words = zip(expected, measured).allSatisfy { abs($0.y - $1.y) < 3 } ? "as expected" : "expected"
     let width = canvas.width(words, size: Metrics.smallSize)
     func point(_ line: [Point], _ fraction: Double) -> Point {
       let place = fraction * Double(line.count - 1)
@@ -129,6 +130,7 @@ extension SpreadPlots {
     guard let centre = labels.place(width: width, height: 10, margin: 2.5, at: places) else { return }
     canvas.text(
       words, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(centre.x, centre.y + 4), anchor: .middle,
+      halo: canvas.theme.paper,
       Tag(.label, style: "expected"))
   }
 

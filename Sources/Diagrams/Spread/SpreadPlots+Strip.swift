@@ -103,7 +103,7 @@ extension SpreadPlots {
   /// What the heading does not say of the tints, in one or two rows.
   func drawStripKey(from top: Double, on canvas: inout Canvas) -> Double {
     let used = Set((0..<data.axis.count).flatMap(cells))
-    guard used.contains(.otherwise) || data.nodesPerRow > 1 else { return top }
+    guard !used.isDisjoint(with: [.otherwise, .often]) || data.nodesPerRow > 1 else { return top }
     let entries: [(Cell, String)] = [
       (.notYet, "not yet"), (.first, "first hearing"), (.again, "again"), (.often, "more often"),
       (.otherwise, "another version"),

@@ -88,6 +88,9 @@ struct SpreadRemarks: Sentence {
       traffic.updates == 0
       ? ""
       : " \(Wording.capitalised(Wording.word(traffic.updates))) more \(traffic.updates == 1 ? "brings" : "bring") newer versions."
+    if parts.isEmpty, newer.isEmpty, traffic.asks > 0 {
+      return say("", price, "; the price is \(Wording.count(traffic.asks, "request", digits: true)) for news.")
+    }
     if parts.isEmpty { return say("", price, "\(newer.isEmpty ? ", and none is wasted" : "").\(newer)") }
     let rest = "; \(parts.joined(separator: ", ")).\(newer)"
     guard traffic.repeated * 2 > traffic.ended else { return say("", price, rest) }
