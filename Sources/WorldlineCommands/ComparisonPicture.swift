@@ -65,6 +65,7 @@ enum ComparisonPicture {
 extension ComparisonData {
   /// Single runs.
   init(_ compared: ComparedRuns, parameter: String) {
+    let accounts = compared.accounts
     let rows = compared.runs.indices.map { index in
       let run = compared.runs[index]
       var row = Row(
@@ -72,7 +73,7 @@ extension ComparisonData {
         outcome: run.outcome(compared.facts[index]), remark: compared.remark(on: index),
         divergence: compared.divergence(of: index),
         shared: compared.comparison.sharedMessages(of: index, in: run.timeline))
-      row.lesson = compared.lesson(of: index)
+      (row.lesson, row.account) = (compared.lesson(of: index), accounts[index])
       let lanes = compared.comparison.matching.lanes
       if let lane = compared.comparison.divergences[index]?.lane, lanes.indices.contains(lane) {
         row.divergingNode = lanes[lane][index]
@@ -87,7 +88,7 @@ extension ComparisonData {
       matching: compared.comparison.matching,
       numbers: numbers.filter { $0.name == told } + compared.findings.map { Number(name: $0.name, words: $0.words) }
         + numbers.filter { $0.name != told }, description: compared.description)
-    (method, showsCourses) = (compared.method, compared.haveOneCourse)
+    (method, showsCourses, partByChance) = (compared.method, compared.haveOneCourse, compared.partByChance)
   }
 
   /// The median run of every case, with the values of all its runs.
@@ -96,7 +97,7 @@ extension ComparisonData {
     zero: String?,
     in library: DialectLibrary
   ) {
-    let rows = zip(zip(cases.labels, reports), medians).map { pair, run in
+    var rows = zip(zip(cases.labels, reports), medians).map { pair, run in
       let facts = RunFacts(of: run.timeline, in: library)
       return Row(
         label: pair.0, run: run, facts: facts,
@@ -104,6 +105,7 @@ extension ComparisonData {
         censored: pair.1.statistics.censored,
         remark: cases.remark(measure, pair.1.statistics, failures: pair.1.failures))
     }
+    for (row, account) in Caption.accounts(of: medians, rows.map(\.facts)).enumerated() { rows[row].account = account }
     let statistics = reports.map(\.withoutFailures)
     let hasFailures = reports.contains { $0.failures > 0 }
     let subtitles = [nil, measure].map {

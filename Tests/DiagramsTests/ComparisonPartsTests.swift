@@ -40,13 +40,13 @@ struct ComparisonPartsTests {
   }
 
   @Test(arguments: 5...9)
-  func `words behind runs take a fifth of their axis at most`(nodes: Int) throws {
+  func `words behind runs take a third of their axis at most`(nodes: Int) throws {
     var data = Trial.data(
       try ["0", "10%", "25%"].map { try Trial.run("raft-leader-crash", ["nodes": "\(nodes)", "loss": $0]) })
     for row in data.rows.indices { data.rows[row].values = [1, 2, 3] }
     let layout = RowsLayout(data, FigureOptions(), blank)
     let longest = try #require(layout.data.rows.map(\.end.microseconds).max())
-    #expect(4 * layout.axis.high <= 5 * longest)
+    #expect(2 * layout.axis.high <= 3 * longest)
   }
 
   @Test func `two more numbers get a line, if every run has them and they differ by a twentieth`() throws {

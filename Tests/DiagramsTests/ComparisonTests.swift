@@ -207,11 +207,12 @@ struct ComparisonTests {
 
   @Test func `messages that no eye could follow are counted, not drawn`() throws {
     let data = Trial.data(try [UInt64(1), 2].map { try Trial.run("raft-election", ["nodes": "9"], seed: $0) })
-    let scene = try Trial.scene(data, .rows)
+    var options = FigureOptions()
+    (options.from, options.to) = (.milliseconds(140), .milliseconds(260))
+    let scene = try ComparisonFigure.scene(data, .rows, options, FixedTextMeasurer())
     let drawn = Set(scene.items.compactMap { $0.tag.kind == .arrow ? $0.tag.message : nil })
     #expect(!drawn.isEmpty && scene.saysWhole("too close to follow"))
-    var options = FigureOptions()
-    options.to = .milliseconds(5_000)
+    (options.from, options.to) = (nil, .milliseconds(5_000))
     let upright = try ComparisonFigure.scene(data, .rows, options, FixedTextMeasurer())
     #expect(!upright.items.contains { $0.tag.kind == .arrow })
     for scene in [scene, upright] { Trial.check(scene, data, "nine nodes") }

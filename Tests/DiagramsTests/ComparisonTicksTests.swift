@@ -28,8 +28,9 @@ struct ComparisonTicksTests: SpaceTimeCases {
     let (receivers, ticked) = (lost.map { run.name(run.message($0.message).target) }, ticks("round lost", in: scene))
     // Two may fall on one pixel.
     #expect(Set(ticked) == Set(receivers) && (lost.count * 2 / 3...lost.count).contains(ticked.count))
-    #expect(drawn(in: scene).isEmpty && scene.saysWhole("lost by chance"))
-    #expect(scene.messages.texture == lost.count && scene.messages.outside >= 0 && scene.lintFailures == [])
+    #expect(drawn(in: scene).isEmpty && scene.saysWhole("lost on its way"))
+    #expect(scene.messages.texture == lost.count && scene.messages.outside >= 0)
+    #expect(scene.lintFailures == [])
   }
 
   @Test func `a run that loses more has more ticks, however many`() throws {

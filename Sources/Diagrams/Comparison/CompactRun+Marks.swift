@@ -254,9 +254,10 @@ extension CompactRun {
       if let known = longest[role], known.to - known.from >= part.1 - part.0 { continue }
       longest[role] = part
     }
-    let marks = markedEvents.filter { $0.kind == .violation && $0.node == lane.node }.map {
-      axes.time.position($0.time)
-    }.map { ($0 - 1)...($0 + 1) }
+    let instants =
+      markedEvents.filter { $0.kind == .violation && $0.node == lane.node }.map(\.time)
+      + elections.trunks.filter { $0.voters.contains(lane.node) }.map(\.at)
+    let marks = instants.map(axes.time.position).map { ($0 - 1)...($0 + 1) }
     for role in [Role.preCandidate, .candidate, .leader] {
       guard let part = longest[role] else { continue }
       let word = row.facts.dialect.ribbon(role)

@@ -22,6 +22,7 @@ struct CompactRun {
   private(set) var lanes: [NodeID: Lane] = [:]
   private(set) var arrows: [Arrow] = []
   private(set) var ticks = CompactTicks()
+  private(set) var elections = CompactElections()
   /// Messages that are left out because there are too many to be told apart, and what they are.
   private(set) var hidden = 0
   private(set) var hiddenSieve = 0
@@ -88,8 +89,11 @@ struct CompactRun {
   private mutating func chooseArrows() {
     guard let story else { return }
     let advance = Double((row.latency ?? story.typicalLatency).microseconds) * axis.scale
-    let isUpright = Traceability.isUpright(advance: advance, among: story.nodes.count)
+    let isTangled =
+      row.isThicket && !row.hasElections && Traceability.isSteep(advance: advance, among: story.nodes.count)
+    let isUpright = isTangled || Traceability.isUpright(advance: advance, among: story.nodes.count)
     if !isPlain { ticks = CompactTicks(of: self, story, isUpright: isUpright) }
+    elections = CompactElections(of: self, story, hasVotes: !isUpright)
     arrows = story.arrows.filter { [ticked = Set(ticks.arrows.map(\.message))] in
       !ticked.contains($0.message) || $0.isDuplicate
     }
@@ -100,12 +104,29 @@ struct CompactRun {
       let effects = Effects(row, areCutsTold: walled != nil)
       arrows = arrows.filter(Traceability(arrows, of: story, effects, isUpright: isUpright).canFollow)
     }
+    if isTangled || isUpright && row.facts.transaction != nil && story.nodes.count >= Traceability.manyNodes {
+      arrows = effective(in: story, isTangled: isTangled)
+    }
     if isPlain { arrows.removeAll { $0.fate == .lost(.down) } }
     let isThicket = walled == nil && arrows.count { $0.fate == .lost(.partition) } > Self.mostStopped
     if hasUpkeep, isThicket || !(time?.folds.isEmpty ?? true) { thinStoppedRounds(to: isThicket ? 150 : 20) }
     untraced = before - arrows.count
     guard isCrowded(1) else { return }
     for place in Self.sieves.indices.dropFirst() where isCrowded(place) { sift(with: place) }
+  }
+
+  /// Without the consents that set nothing off, and in a tangle without such requests; of ballots, whose ribbons say the rest, only the
+  /// news of a decision.
+  private func effective(in story: DrawnRun, isTangled: Bool) -> [Arrow] {
+    let (changes, departures) = (Effects(row, areCutsTold: true).changes, Set(story.arrows.map(\.departure)))
+    let counted: [MessageClass] = isTangled ? [.yes, .ok, .ask, .append] : [.yes, .ok]
+    return arrows.filter { arrow in
+      if arrow.lie != nil || arrow.isTelling { return true }
+      if arrow.isLost { return !isTangled || arrow.fate != .lost(.down) }
+      if isTangled, row.hasBallots { return arrow.messageClass == .other && changes.contains(arrow.message) }
+      return !counted.contains(arrow.messageClass) || changes.contains(arrow.message)
+        || departures.contains(arrow.arrival)
+    }
   }
 
   /// Of the rounds that a long cut stops, leaves those whose crosses stand so many `pixels` apart.
@@ -160,14 +181,18 @@ struct CompactRun {
     (("message", "messages"), { _, _ in false }),
   ]
 
-  /// Not where lanes are close, nor for the steep messages of elections among many, which tunnels would make look dashed.
-  var hasTunnels: Bool { hasHeads && !isPlain && (nodes.count <= 3 || !hasUpkeep) }
+  /// Not where lanes are close, nor for steep messages among many, which tunnels would make look dashed.
+  var hasTunnels: Bool {
+    let areFans = nodes.count >= Traceability.manyNodes && (row.facts.transaction != nil || row.isThicket)
+    return hasHeads && !isPlain && (nodes.count <= 3 || !hasUpkeep && !areFans)
+  }
   /// Without tunnels, messages lie under the lanes.
   var layer: Canvas.Layer { hasTunnels ? .message : .band }
 
   /// Half of the width of a ribbon.
   var ribbon: Double { min(8, max(1.6, gap * 0.23)) }
   var hasHeads: Bool { gap >= Self.leastGapForHeads }
+  var hasRoleWords: Bool { ribbon >= 6.5 }
 
   // MARK: Drawing
 
@@ -179,6 +204,7 @@ struct CompactRun {
       if let lane = lanes[node] { draw(lane, story, axes, on: &canvas) }
     }
     ticks.draw(of: self, axes, on: &canvas)
+    elections.draw(of: self, axes, on: &canvas)
     let layouter = ArrowLayouter(
       axes: axes, lanes: lanes, walls: walls, cuts: row.facts.cuts, pills: [], marks: [], ribbon: ribbon, end: time.end,
       dropsFragments: true, crossesMidway: true, air: hasHeads ? 0.5 : 0)
@@ -262,7 +288,7 @@ struct CompactRun {
       }
     }
     for wait in waits(of: lane.node) { drawWait(wait, name, across, axes, on: &canvas) }
-    if ribbon >= 6.5 { drawRoleWords(lane, name, axes, on: &canvas) }
+    if hasRoleWords { drawRoleWords(lane, name, axes, on: &canvas) }
     drawEnd(lane.node, name, lane.stretches.last?.condition.isRibbon ?? false, axes, on: &canvas)
   }
 
@@ -315,11 +341,8 @@ struct CompactRun {
     let isCandidate = role == .candidate
     let hatch = Hatch(theme.ask.opacity(0.55), width: 0.9, gap: isCandidate ? 4.5 : 8, angle: isCandidate ? 45 : -45)
     canvas.add(.hatch(.rect(area), hatch), tag("hatch"), in: layer)
-    let corners = area.corners
-    for (start, end) in way == .down ? [(0, 3), (1, 2)] : [(0, 1), (3, 2)] {
-      canvas.stroke(
-        .line(corners[start], corners[end]), theme.ask, width: 1, dash: isCandidate ? [] : [2.5, 2], tag("edge"),
-        in: layer)
+    for side in area.sides(along: way) {
+      canvas.stroke(side, theme.ask, width: 1, dash: isCandidate ? [] : [2.5, 2], tag("edge"), in: layer)
     }
   }
 

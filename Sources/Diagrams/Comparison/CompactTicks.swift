@@ -2,7 +2,7 @@ import Facts
 import Scenes
 import Timelines
 
-/// The messages that a small run draws as ticks at their receivers, since their lines would stand upright: below the lane what is
+/// The messages that a small run draws as ticks at their receivers, since their lines would stand upright: below the lane a small cross for what is
 /// lost by chance, and above it the heartbeats of runs that differ in those.
 struct CompactTicks {
   private(set) var losses: [Arrow] = []
@@ -12,7 +12,7 @@ struct CompactTicks {
   static let mostLanes = 20
   /// In pixels: from the lane or its ribbon, and from one round to the next.
   private static let least = (clearance: 1.5, spacing: 4.0)
-  private static let size = (along: 1.6, across: 3.5)
+  private static let size = (along: 1.6, across: 4.0)
 
   var arrows: [Arrow] { losses + heartbeats }
 
@@ -20,8 +20,11 @@ struct CompactTicks {
 
   /// - Parameter isUpright: whether lines could not be followed.
   init(of run: CompactRun, _ story: DrawnRun, isUpright: Bool) {
-    guard run.nodes.count <= Self.mostLanes, run.row.hasUpkeep, let time = run.time else { return }
-    let isSpaced = run.row.shortestPeriod.map { Double($0.microseconds) * time.scale >= Self.least.spacing } ?? false
+    guard run.nodes.count <= Self.mostLanes, run.row.hasUpkeep || run.row.isThicket, let time = run.time else { return }
+    let isSpaced =
+      (run.row.hasUpkeep ? run.row.shortestPeriod : nil).map {
+        Double($0.microseconds) * time.scale >= Self.least.spacing
+      } ?? false
     guard isUpright || isSpaced else { return }
     let ended = story.arrows.filter {
       story.contains($0.end) && !time.isFolded($0.end) && $0.lie == nil && !$0.isDuplicate
@@ -31,44 +34,36 @@ struct CompactTicks {
     heartbeats = ended.filter { isSpaced && $0.messageClass == .append && $0.fate == .received }
   }
 
-  /// Of those that fall on one pixel, one is drawn.
+  /// Of those that would lie on each other, the first is drawn.
   func draw(of run: CompactRun, _ axes: Axes, on canvas: inout Canvas) {
     let height = min(Self.size.across, run.gap * 0.25)
-    var taken: Set<[Int]> = []
-    for arrow in arrows {
+    var drawn: [[Int]: Double] = [:]
+    for arrow in arrows.sorted(by: { $0.end < $1.end }) {
       let (along, side) = (axes.time.position(arrow.end), arrow.isLost ? 1.0 : -1)
-      guard taken.insert([Int(arrow.target.index), Int(side), Int(along)]).inserted else { continue }
+      let (row, half) = ([Int(arrow.target.index), Int(side)], (arrow.isLost ? height : Self.size.along) / 2)
+      guard along - (drawn[row] ?? -.infinity) >= 2 * half else { continue }
+      drawn[row] = along
       let isOnRibbon = run.lanes[arrow.target]?.stretches.contains {
         $0.condition.isRibbon && $0.from <= arrow.end && arrow.end < $0.to
       }
       let across =
         axes.across(arrow.target) + side * ((isOnRibbon == true ? run.ribbon : 0) + Self.least.clearance + height / 2)
-      let rect = axes.rect(
-        along: along - Self.size.along / 2, along + Self.size.along / 2, across: across - height / 2,
-        across + height / 2)
+      let rect = axes.rect(along: along - half, along + half, across: across - height / 2, across + height / 2)
       let tag = Tag(.mark, node: run.row.run.timeline.name(arrow.target), style: arrow.isLost ? "round lost" : "round")
-      canvas.fill(.rect(rect), Self.color(isLost: arrow.isLost, canvas.theme), tag, in: .band)
+      if arrow.isLost {
+        canvas.stroke(.cross(in: rect), canvas.theme.fail, width: 1.1, tag, in: .band)
+      } else {
+        canvas.fill(.rect(rect), Self.color(canvas.theme), tag, in: .band)
+      }
     }
   }
 
-  private static func color(isLost: Bool, _ theme: Theme) -> Color { isLost ? theme.fail : theme.append.opacity(0.75) }
+  private static func color(_ theme: Theme) -> Color { theme.append.opacity(0.75) }
 
-  static func legend(_ runs: [CompactRun]) -> [Page.LegendEntry] {
+  static func legend(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
     let (heard, lost) = (runs.flatMap(\.ticks.heartbeats), runs.flatMap(\.ticks.losses))
-    return [(heard, "\(Legend.words(of: heard)) received"), (lost, "lost by chance")].compactMap { arrows, words in
-      guard let isLost = arrows.first?.isLost else { return nil }
-      return Page.LegendEntry(words: words, swatchWidth: 14) { canvas, point in
-        let side = isLost ? 1.0 : -1
-        let lane = point + Point(0, -3 * side)
-        canvas.stroke(
-          .line(lane - Point(1, 0), lane + Point(15, 0)), canvas.theme.rule, width: 1.1, Tag(.legend), in: .mark)
-        for x in [1.0, 7, 13] {
-          let center = lane + Point(x, side * (least.clearance + size.across / 2))
-          let tick = Rect(center: center, width: size.along, height: size.across)
-          canvas.fill(.rect(tick), color(isLost: isLost, canvas.theme), Tag(.legend), in: .mark)
-        }
-      }
-    }
+    return (heard.isEmpty ? [] : [.ticks("\(Legend.words(of: heard)) received", color(theme), isRising: true)])
+      + (lost.isEmpty ? [] : [ComparisonLegend.cross("lost on its way", radius: size.across / 2, theme)])
   }
 }
 

@@ -28,6 +28,8 @@ public struct ComparisonData: Sendable {
     public var shared: [Bool]
     /// Why its run came to what it did, in a line above it; may be empty.
     public var lesson = ""
+    /// What happens in its run, in a line above its lanes where there is no ``lesson``; may be empty.
+    public var account = ""
     /// What its author calls the run, where that does not stand above the headline; may be empty.
     public var title = ""
     /// Where the row stops because only routine follows; nil where it goes on to the end of the run.
@@ -36,6 +38,8 @@ public struct ComparisonData: Sendable {
     var latency: Elapsed?
     /// That of its sheet.
     var shortestPeriod: Elapsed?
+    /// Whether all lines would be a thicket in some run of its sheet, although no leader is kept up by them.
+    var isThicket = false
     /// How decisions are marked, the same in all rows; empty where all have a diamond.
     var signs: [(value: String, sign: DecisionSign)] = []
 
@@ -100,6 +104,8 @@ public struct ComparisonData: Sendable {
   public var method = ""
   /// Whether rows show where they first differ, and in grey what they share.
   public var showsCourses = true
+  /// Whether they do not in ``ComparisonFigure/Form/rows``, which tell more of each run than where chance first parts them.
+  package var partByChance = false
   /// What is torn out of the shared axis, in order.
   var tears: [(from: Instant, to: Instant)] = []
   /// Nil without any.

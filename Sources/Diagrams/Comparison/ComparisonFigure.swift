@@ -74,6 +74,7 @@ public enum ComparisonFigure {
     var data = data
     let isPart = subject != .quorums && (options.from ?? .zero > .zero || options.to != nil)
     data.title = options.headline ?? data.title
+    if form == .rows, data.partByChance { data.showsCourses = false }
     let hasBars = form == .rows && [.spaceTime, .coverage, .convergence].contains(subject)
     let subtitle = hasBars ? data.subtitle : data.subtitleWithoutBars ?? data.subtitle
     let extent = data.rows.contains { $0.run.zero > .zero } ? "from zero to the ends of the runs" : "of the whole runs"

@@ -6,8 +6,14 @@ import Timelines
 /// The words for what small runs draw without words; only what is on the page.
 enum ComparisonLegend {
   static func entries(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
-    roles(runs, theme) + powerless(runs) + waits(runs) + messages(runs, theme) + CompactTicks.legend(runs)
-      + marks(runs, theme) + flags(runs, theme)
+    let marks = marks(runs, theme)
+    // A message may be called as the step is that it tells of.
+    let messages = messages(runs, theme).map { entry in
+      guard marks.contains(where: { $0.words == entry.words }) else { return entry }
+      return Page.LegendEntry(words: "message “\(entry.words)”", swatchWidth: entry.swatchWidth, draw: entry.draw)
+    }
+    return roles(runs, theme) + powerless(runs) + waits(runs) + CompactElections.legend(runs) + messages
+      + CompactTicks.legend(runs, theme) + marks + flags(runs, theme)
   }
 
   private static func flags(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
@@ -103,7 +109,7 @@ enum ComparisonLegend {
     case .ok: "receipt"
     case .client: "client"
     case .gossip: "gossip"
-    case .other: "other"
+    case .other: Legend.words(of: arrows)
     }
   }
 
@@ -185,13 +191,13 @@ enum ComparisonLegend {
     }
   }
 
-  private static func cross(_ words: String, radius: Double, _ theme: Theme) -> Page.LegendEntry {
+  static func cross(_ words: String, radius: Double, _ theme: Theme) -> Page.LegendEntry {
     Page.LegendEntry(words: words, swatchWidth: 2 * radius) { canvas, point in
       for slope in [-1.0, 1] {
         canvas.stroke(
           .line(
             Point(point.x, point.y - slope * radius), Point(point.x + 2 * radius, point.y + slope * radius)),
-          theme.fail, width: 1.8, Tag(.legend), in: .mark)
+          theme.fail, width: min(1.8, 0.6 * radius), Tag(.legend), in: .mark)
       }
     }
   }

@@ -15,9 +15,11 @@ enum ComparisonMetrics {
   static let numberSize = 12.5
   static let numberLeading = 16.0
   static let remarkSize = 12.0
-  /// Lines of remarks hold 75 letters at most.
   /// So many times as long as its runs an axis may become for the words behind them.
-  static let mostForWords = 1.25
+  static let mostForWords = 1.45
+  /// So many times as long as the other runs it becomes for one that is torn at its end.
+  static let forTornRun = 1.9
+  /// Lines of remarks hold 75 letters at most.
   static let remarkWidth = 400.0
   static let remarkLeading = 15.0
   /// Above the first lane and below the last one of a row.
@@ -37,15 +39,15 @@ enum ComparisonMetrics {
   /// One lane in so many is named.
   static func nameStep(_ gap: Double) -> Int { max(1, Int((13 / gap).rounded(.up))) }
 
-  /// The distance of neighbouring lanes: names fit down to 13.
-  static func laneGap(_ lanes: Int, rows: Int) -> Double {
+  /// The distance of neighbouring lanes: names fit down to 13. Where no leader is kept up, messages are what a row shows, and need heads.
+  static func laneGap(_ lanes: Int, rows: Int, hasUpkeep: Bool) -> Double {
     switch (lanes, rows) {
     case (...3, ...2): 34
     case (...5, ...2): 26
     case (...3, ...3): 30
     case (...3, ...6), (...5, ...3): 24
     case (...5, _): 18
-    case (...9, ...2): 18
+    case (...9, ...2): hasUpkeep ? 18 : 24
     case (...9, ...4): 16
     case (...9, _): 14
     case (...20, _): 9

@@ -26,9 +26,12 @@ struct ComparisonSheet {
     let isCrowded = latencies.count > 2 && data.rows.allSatisfy { $0.run.timeline.nodes.count > 5 }
     let latency = isCrowded ? latencies[latencies.count / 2] : latencies.last
     let period = data.shortestPeriod
+    let isThicket =
+      Set(data.rows.map(\.facts.header.system)).count == 1 && !data.rows.contains(where: \.needsAllLines)
+      && data.rows.contains(where: \.hasTangledLines)
     for row in data.rows.indices {
       (self.data.rows[row].signs, self.data.rows[row].latency) = (signs, latency)
-      self.data.rows[row].shortestPeriod = period
+      (self.data.rows[row].shortestPeriod, self.data.rows[row].isThicket) = (period, isThicket)
     }
     for row in data.rows.indices where !data.showsCourses {
       if data.rows[row].divergence != nil { self.data.rows[row].remark = "" }
@@ -98,9 +101,13 @@ struct ComparisonSheet {
       Tag(.mark, style: "divergence"), in: .mark)
   }
 
-  /// Draws the ticks of an axis that runs right, with its words to the left of `limit`.
+  /// Draws the ticks of an axis that runs right, with its words to the left of `limit`. It does not go on under the words behind all runs.
   func drawTicks(_ axis: SharedAxis, at y: Double, upTo limit: Double? = nil, on canvas: inout Canvas) {
-    canvas.drawAxis(axis.ticks, unit: axis.unit, along: axis.pieces, y: y, limit: limit ?? page.right + 10)
+    let last = data.rows.map { axis.position($0.end) }.max() ?? axis.end
+    let end = options.to == nil ? axis.ticks.first { $0.along >= last }?.along ?? axis.end : axis.end
+    let pieces = axis.pieces.filter { $0.lowerBound < end }.map { $0.lowerBound...min($0.upperBound, end) }
+    canvas.drawAxis(
+      axis.ticks.filter { $0.along <= end }, unit: axis.unit, along: pieces, y: y, limit: limit ?? page.right + 10)
   }
 
   // MARK: Words
@@ -164,7 +171,11 @@ struct ComparisonSheet {
     let kind = runs.filter { $0.hidden > 0 }.max { $0.hiddenSieve < $1.hiddenSieve }?.hiddenKind
     let messages = kind.map { "\(hidden.formattedWithSeparators) \(hidden == 1 ? $0.one : $0.many)" }
     let untraced = runs.reduce(0) { $0 + $1.untraced }
-    let why = runs.contains(where: \.isPlain) ? "to a node that is down, or too close to follow" : "too close to follow"
+    let isSifted = runs.contains { $0.row.isThicket && !$0.row.hasElections && !$0.row.hasBallots }
+    let why =
+      runs.contains(where: \.isPlain)
+      ? "to a node that is down, or too close to follow"
+      : isSifted ? "that only add to a count or are too close to follow" : "too close to follow"
     let others = untraced > 0 ? "\(Wording.count(untraced, "message", digits: true)) \(why)" : nil
     let parts = hiddenLanes + data.wordsOnSkips + [messages, others].compactMap(\.self) + more
     return parts.isEmpty ? "" : "Not drawn: \(parts.joined(separator: "; "))."

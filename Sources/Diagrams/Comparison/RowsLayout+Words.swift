@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Telling
@@ -8,11 +9,18 @@ import Timelines
 extension RowsLayout {
   private typealias Shared = Diagrams.Metrics
 
+  /// That these differ is seen in the ribbons of leaders and candidates.
+  private static let shownByLanes = [
+    "time to first leader", "time to stable leader", "longest without leader", "max term", "failed elections",
+  ]
+
   /// Draws the words of a row: at the end of its lanes what fits there, the rest below; returns the y below.
   mutating func drawWords(_ row: ComparisonData.Row, _ run: CompactRun?, middle: Double, from top: Double) -> Double {
     var y = top
     if let outcome = row.outcome, !axis.cuts(row) || axis.holds(outcome.at) {
-      if !drawAtEnd(outcome, row, run, middle: middle), !drawUnderLane(outcome, row, run) {
+      if let below = drawAtEnd(outcome, row, run, middle: middle) {
+        y = max(y, below)
+      } else if !drawUnderLane(outcome, row, run) {
         y = drawBelow(outcome, row, run, from: y)
       }
     } else if axis.cuts(row) {
@@ -21,14 +29,14 @@ extension RowsLayout {
     if axis.window(of: row) == nil {
       y = draw("nothing of this run lies on the axis", from: y, isTriangle: false)
     }
-    // Beside a curve, the first message that differs says nothing; what values leave out does.
-    let isSilent = run == nil && plots.isEmpty || labels(sharing: row.remark).count > 1
+    // Beside a curve, the first message that differs says nothing; what values leave out stands below those.
+    let isSilent = run == nil || !plots.isEmpty
     return isSilent
       ? y : draw(laneNames.adopted(in: row.remark, about: row.facts), from: y, isTriangle: divergence(of: row) != nil)
   }
 
   /// The labels of the rows whose values leave out the same, which the foot then says once.
-  private func labels(sharing remark: String) -> [String] {
+  func labels(sharing remark: String) -> [String] {
     plots.isEmpty || remark.isEmpty ? [] : data.rows.filter { $0.remark == remark && $0.divergence == nil }.map(\.label)
   }
 
@@ -57,18 +65,91 @@ extension RowsLayout {
     return false
   }
 
-  /// Right of the end of the lane that the outcome is about, when the run ends early enough.
+  /// Right of the end of the lane that the outcome is about, when the run ends early enough; returns the y below them, or nil.
   private mutating func drawAtEnd(_ outcome: Outcome, _ row: ComparisonData.Row, _ run: CompactRun?, middle: Double)
-    -> Bool
+    -> Double?
   {
-    guard let time = axis.window(of: row)?.time, !axis.cuts(row) else { return false }
+    guard let time = axis.window(of: row)?.time, !axis.cuts(row) else { return nil }
     let x = time.end + 8
-    guard x + canvas.width(outcome.words, size: Metrics.remarkSize) <= axis.end + 2 else { return false }
-    let y = run.flatMap { run in outcome.node.flatMap(run.nodes.firstIndex).map { run.positions[$0] } } ?? middle
+    let lines = [[outcome.words], outcome.lines].first { lines in
+      lines.allSatisfy { x + canvas.width($0, size: Metrics.remarkSize) <= axis.end + 2 }
+    }
+    guard let lines else { return nil }
+    let lane = run.flatMap { run in outcome.node.flatMap(run.nodes.firstIndex) }
+    // These words do not say who, so the lane has to.
+    if let run, outcome.node != nil, lane?.isMultiple(of: Metrics.nameStep(run.gap)) != true { return nil }
+    let y = lane.flatMap { run?.positions[$0] } ?? middle
     canvas.text(
-      outcome.words, size: Metrics.remarkSize, color: canvas.theme.ink, at: Point(x, y + 4),
+      lines: lines, size: Metrics.remarkSize, leading: 14, color: canvas.theme.ink, at: Point(x, y + 4),
       Tag(.note, style: "outcome"))
-    return true
+    return y + 14 * Double(lines.count)
+  }
+
+  /// Under the `last` lane, "split vote" or "no majority" where each election begins that has no winner, or their number where not all
+  /// have room; returns the y below.
+  mutating func drawFailedElections(of run: CompactRun, below last: Double) -> Double {
+    guard run.row.hasElections, !run.row.facts.isImported, let time = run.time, let story = run.story else {
+      return last
+    }
+    let elections = run.row.facts.elections.filter { story.contains($0.start) && !time.isTornOut($0.start) }
+    guard elections.count <= CompactElections.most else { return last }
+    let starts = elections.map { time.position($0.start) }
+    // Rivals with numbers of their own stand together: one of them wins, or the first speaks for all.
+    let together = 12.0
+    let failed = zip(elections, starts).filter { election, x in
+      let rivals = zip(elections, starts).filter { abs($1 - x) < together }.map(\.0)
+      return election.outcome == .split
+        || election.outcome == .failed && rivals.first == election && !rivals.contains(where: \.isWon)
+    }
+    guard let first = failed.first?.1 else { return last }
+    let (episodes, y) = (Episodes(of: run.row.facts), last + run.ribbon + (run.ticks.losses.isEmpty ? 15 : 18))
+    func width(_ text: String) -> Double { canvas.width(text, size: Shared.smallSize) }
+    let each = failed.compactMap { election, x -> (text: String, x: Double)? in
+      let end =
+        starts.filter { $0 > x + (election.outcome == .failed ? together : 0) }.min().map { $0 - 6 } ?? axis.end
+        + Metrics.columnGap
+      let wordings = episodes.isSplit(election) ? ["split vote", "split"] : ["no majority", "failed"]
+      return wordings.first { x + width($0) <= end }.map { ($0, x) }
+    }
+    let unwon = elections.count { $0.outcome == .split || $0.outcome == .failed }
+    let all = "\(Wording.count(unwon, "election", digits: true)) without a winner\(axis.cuts(run.row) ? " so far" : "")"
+    for (text, x) in each.count == failed.count ? each : [(all, min(first, axis.end - width(all)))] {
+      canvas.text(
+        text, size: Shared.smallSize, color: canvas.theme.ask, at: Point(x, y), Tag(.label, style: "no winner"))
+    }
+    return y - 5
+  }
+
+  /// Behind the lane of each node that stays ``ComparisonData/Row/undecided``, where there is room.
+  mutating func drawUndecided(in run: CompactRun) {
+    let (undecided, words) = (run.row.undecided, "undecided")
+    guard let time = run.time, !axis.cuts(run.row), Metrics.nameStep(run.gap) == 1,
+      time.end + 8 + canvas.width(words, size: Shared.smallSize) <= axis.end + 18
+    else { return }
+    for (node, y) in zip(run.nodes, run.positions) where undecided.contains(node) {
+      canvas.text(
+        words, size: Shared.smallSize, weight: .medium, color: canvas.theme.fail, at: Point(time.end + 8, y + 4),
+        Tag(.label, node: run.row.run.timeline.name(node), style: "undecided"))
+    }
+  }
+
+  /// Above the lanes; returns the y below.
+  mutating func drawAccount(of row: ComparisonData.Row, from top: Double) -> Double {
+    guard row.lesson.isEmpty, !row.account.isEmpty else { return top }
+    return draw(laneNames.adopted(in: row.account, about: row.facts), from: top + 10, isTriangle: false) - 9
+  }
+
+  /// Under the name of its lane, where that is the last; returns the y below, or 0.
+  mutating func drawManager(of run: CompactRun) -> Double {
+    guard let node = run.row.facts.transaction?.manager, node == run.nodes.last, Metrics.nameStep(run.gap) == 1,
+      let y = run.positions.last
+    else {
+      return 0
+    }
+    canvas.text(
+      run.row.facts.dialect.words[.manager].one, size: Shared.smallSize, color: canvas.theme.muted,
+      at: Point(names, y + 16), anchor: .end, Tag(.roleWord, node: run.row.run.timeline.name(node), style: "manager"))
+    return y + 23
   }
 
   /// Below the lanes, tied to its instant by an angle where the words have room on one side of that, and no ribbon of another node is above.
@@ -128,7 +209,8 @@ extension RowsLayout {
 
   private func name(_ node: NodeID, _ row: ComparisonData.Row) -> String {
     let name = row.run.timeline.name(node)
-    return name.tamed(to: 120) + (laneNames.isNumbered && laneNames[name].hasPrefix("#") ? " (\(laneNames[name]))" : "")
+    return Wording.called(name.tamed(to: 120))
+      + (laneNames.isNumbered && laneNames[name].hasPrefix("#") ? " (\(laneNames[name]))" : "")
   }
 
   /// Words begin at `x`, or as far before it as they need.
@@ -150,7 +232,7 @@ extension RowsLayout {
 
   /// How to read the sheet, and what it leaves out.
   func key(_ runs: [CompactRun]) -> String {
-    var sentences = ValuePlot.key(to: plots)
+    var sentences = ValuePlot.briefKey(to: plots)
     for row in data.rows {
       let labels = labels(sharing: row.remark)
       guard labels.count > 1, labels[0] == row.label else { continue }
@@ -172,10 +254,33 @@ extension RowsLayout {
       if !data.tears.isEmpty { sentences.append("Not drawn: \(data.wordsOnSkips.joined()).") }
     }
     sentences.append(wordsOnTears)
-    if let names = column?.leftOut, !names.isEmpty {
+    let isWhole =
+      sheet.options.from == nil && sheet.options.nodes.isEmpty && data.tears.isEmpty
+      && !data.rows.contains(where: axis.cuts)
+    let echoes = yardstick != nil && isWhole && data.rows.allSatisfy(\.hasUpkeep) ? Self.shownByLanes : []
+    if let names = column?.leftOut.filter({ !echoes.contains($0) }), !names.isEmpty {
       sentences.append(Wording.alsoDifferent(names))
     }
     return sentences.filter { !$0.isEmpty }.joined(separator: " ")
+  }
+}
+
+extension ComparisonData.Row {
+  /// The nodes that run at the end of a run of ballots without knowing its decision, where all are to learn it.
+  var undecided: [NodeID] {
+    guard hasBallots, !facts.decided.isEmpty, !facts.isImported,
+      !facts.header.settings.contains(where: { $0.key == "learners" && $0.value != "all" })
+    else { return [] }
+    let others = Set(facts.decided.map(\.node) + facts.outages.filter(\.stretch.isOpen).map(\.node))
+    return facts.nodeIDs.filter { !others.contains($0) && facts.isHonest($0) }
+  }
+}
+
+extension Outcome {
+  /// Its words, broken after their first comma.
+  var lines: [String] {
+    guard let comma = words.firstRange(of: ", ") else { return [words] }
+    return [words[..<comma.lowerBound] + ",", String(words[comma.upperBound...])]
   }
 }
 

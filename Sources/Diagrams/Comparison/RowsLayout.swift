@@ -60,32 +60,36 @@ struct RowsLayout {
     yardstick = curves.isEmpty ? Yardstick(data, on: axis) : nil
   }
 
-  /// The axis with room behind the ends of short runs for what they came to.
+  /// The axis with room behind the ends of short runs for what they came to, and for some more of a run that is torn.
   private static func axis(_ sheet: ComparisonSheet, _ canvas: Canvas, start: Double, end: Double) -> SharedAxis {
-    var (low, high) = sheet.span
+    let (rows, (low, reach)) = (sheet.data.rows, sheet.span)
     // Runs that have more to show than what they came to need the whole width.
-    let endWithOutcomes = sheet.data.rows.allSatisfy { row in
+    func endsWithOutcome(_ row: ComparisonData.Row) -> Bool {
       let at = row.outcome?.at.microseconds ?? low
-      return row.end.microseconds > high
-        || row.stop != nil && row.facts.cuts.isEmpty && 3 * (at - low) > 2 * (row.end.microseconds - low)
+      return row.facts.cuts.isEmpty && 3 * (at - low) > 2 * (row.end.microseconds - low)
     }
+    let endWithOutcomes =
+      rows.allSatisfy {
+        $0.end.microseconds > reach || ($0.stop != nil || $0.hasUpkeep) && endsWithOutcome($0)
+      } || rows.contains { !$0.undecided.isEmpty }
     guard sheet.options.to == nil, sheet.data.tears.isEmpty, sheet.data.hasValues || endWithOutcomes else {
       return sheet.axis(from: start, to: end)
     }
-    let reach = high
+    let ends = rows.map(\.end.microseconds)
     // A run that goes on beyond the axis makes use of any room.
-    let isFilled = sheet.data.rows.contains { $0.end.microseconds > reach }
-    for row in sheet.data.rows where row.end.microseconds <= reach {
+    let isFilled = ends.contains { $0 > reach }
+    let roomy = min(Double(reach - low) * Metrics.forTornRun, Double((ends.min() ?? 0) * SharedAxis.mostStretch - low))
+    var high = max(reach, isFilled ? min(low + Int64(roomy), ends.max() ?? 0) : 0)
+    for row in rows where row.end.microseconds <= reach && (isFilled || endsWithOutcome(row) || !row.undecided.isEmpty)
+    {
       guard let outcome = row.outcome else { continue }
-      let words = canvas.width(outcome.words, size: Metrics.remarkSize) + 12
-      let room = end - start - words
-      let needed = Double(row.end.microseconds - low) * (end - start) / room
+      let words = (outcome.lines.map { canvas.width($0, size: Metrics.remarkSize) }.max() ?? 0) + 12
+      let needed = Double(row.end.microseconds - low) * (end - start) / (end - start - words)
       // Words that would press the runs together go below their row instead.
       guard words < (end - start) / 2, isFilled || needed < Double(reach - low) * Metrics.mostForWords else { continue }
       high = max(high, low + Int64(needed.rounded(.up)))
     }
-    low = min(low, high - 1)
-    return SharedAxis(low: low, high: high, start: start, end: end)
+    return SharedAxis(low: min(low, high - 1), high: high, start: start, end: end)
   }
 
   // MARK: Drawing
@@ -136,6 +140,7 @@ struct RowsLayout {
     let row = data.rows[index]
     var top = areLabelsAbove ? sheet.draw(label: labels[index], at: Point(page.left, top + 20), on: &canvas) + 2 : top
     top = drawLesson(of: row, from: top)
+    if curves.isEmpty { top = drawAccount(of: row, from: top) }
     let divergence = divergence(of: row)
     if curves.isEmpty { top = drawCutRow(of: index, from: top) }
     let hasBars = !row.facts.cuts.isEmpty && !curves.isEmpty
@@ -156,7 +161,9 @@ struct RowsLayout {
       let lane = run.flatMap { divergingPosition(of: index, $0) } ?? first
       sheet.drawTriangle(at: Point(axis.position(divergence), lane - ribbon - (lane == first ? 3 : 1)), on: &canvas)
     }
-    var bottom = drawWords(row, run, middle: (first + last) / 2, from: last + Metrics.below)
+    let foot = run.map { drawFailedElections(of: $0, below: last) } ?? last
+    var bottom = drawWords(row, run, middle: (first + last) / 2, from: foot + Metrics.below)
+    if let run { bottom = max(bottom, drawManager(of: run)) }
     if !plots.isEmpty { bottom = max(bottom, drawDistribution(index, top: top, beside: last)) }
     if let column { bottom = max(bottom, column.draw(row: index, top: top, middle: (first + last) / 2, on: &canvas)) }
     guard !areLabelsAbove else { return bottom + 2 }
@@ -202,10 +209,16 @@ struct RowsLayout {
     return nodes.sorted().map { known.contains(own.name($0)) ? namesakes.popFirst() ?? $0 : $0 }
   }
 
+  private func laneGap(of index: Int) -> Double {
+    Metrics.laneGap(
+      sheet.nodes(of: index).count, rows: data.rows.count,
+      hasUpkeep: data.rows.contains { $0.hasElections || $0.hasBallots && $0.isThicket })
+  }
+
   /// The lanes that the run has, and as many of their names as there is room for: all, or one in so many.
   private mutating func drawLanes(of index: Int, first: Double) -> CompactRun {
     let (row, nodes) = (data.rows[index], nodes(of: index))
-    let gap = Metrics.laneGap(nodes.count, rows: data.rows.count)
+    let gap = laneGap(of: index)
     let walled = walledLanes(of: index)
     let positions = nodes.indices.map { lane in
       first + gap * Double(lane) + CompactRun.wallRoom * Double(walled.count { $0 < lane })
@@ -214,9 +227,7 @@ struct RowsLayout {
       row, .right, axis, nodes: nodes, positions: positions, gap: gap, walled: walled,
       firstMessage: sheet.firstMessages[index]
     ).sifted(with: sieve)
-    run.isBesideCloseLanes = data.rows.indices.contains {
-      Metrics.laneGap(sheet.nodes(of: $0).count, rows: data.rows.count) < CompactRun.leastGapForHeads
-    }
+    run.isBesideCloseLanes = data.rows.indices.contains { laneGap(of: $0) < CompactRun.leastGapForHeads }
     for lane in stride(from: 0, to: nodes.count, by: Metrics.nameStep(gap)) {
       let name = row.run.timeline.name(nodes[lane])
       canvas.text(
@@ -224,6 +235,7 @@ struct RowsLayout {
         anchor: .end, Tag(.laneName, node: name))
     }
     run.draw(on: &canvas)
+    drawUndecided(in: run)
     return run
   }
 

@@ -10,15 +10,24 @@ struct Traceability {
   /// The votes that a candidate counts, and the requests that they answer.
   private var counted: Set<Int> = []
 
-  /// Messages that advance by fewer pixels cover their answers, among few nodes, among many, and among six and more whose losses can be ticks.
-  private static let leastAdvance = (few: 2.5, many: 3.5, besideTicks: 8.0)
+  /// Messages that advance by fewer pixels cover their answers: among few nodes, among too many for ticks, and for each node where votes
+  /// can be a trunk and losses ticks.
+  private static let leastAdvance = (few: 2.5, many: 3.5, forEachNode: 3.0)
   /// From so many nodes on, a whole election is a knot.
-  private static let manyNodes = 5
+  static let manyNodes = 5
 
   /// - Parameter advance: by how many pixels the usual message of the sheet does.
   static func isUpright(advance: Double, among nodes: Int) -> Bool {
-    let hasTicks = (manyNodes + 1...CompactTicks.mostLanes).contains(nodes)
-    return advance < (nodes < manyNodes ? leastAdvance.few : hasTicks ? leastAdvance.besideTicks : leastAdvance.many)
+    switch nodes {
+    case ..<manyNodes: advance < leastAdvance.few
+    case ...CompactTicks.mostLanes: advance < leastAdvance.forEachNode * Double(nodes)
+    default: advance < leastAdvance.many
+    }
+  }
+
+  /// The same for rounds in which all tell all, which need far more room.
+  static func isSteep(advance: Double, among nodes: Int) -> Bool {
+    nodes >= manyNodes && advance < 4 * leastAdvance.forEachNode * Double(nodes)
   }
 
   /// O(messages × leaderships).
@@ -69,6 +78,27 @@ extension ComparisonData.Row {
     return hasUpkeep
       || facts.leaderships.isEmpty && !facts.elections.isEmpty && capabilities.hasVotes && !capabilities.has(.decree)
   }
+
+  /// Whether its nodes propose a single value in ballots.
+  var hasBallots: Bool { facts.dialect.capabilities.has(.decree) && !facts.elections.isEmpty }
+
+  /// Whether many nodes send more than an eye can follow, in ballots or in rounds in which all tell all. Not so in elections, in news
+  /// and in transactions, which have rules of their own. O(events).
+  var hasTangledLines: Bool {
+    guard (Traceability.manyNodes...CompactTicks.mostLanes).contains(facts.nodes.count), !hasElections,
+      facts.spreads.isEmpty, facts.transaction == nil,
+      run.timeline.messages.count > CompactRun.mostWithReplies
+    else { return false }
+    var underWay = 0
+    return hasBallots
+      || run.timeline.events.contains { event in
+        if event.isMessage { underWay = max(underWay + (event.kind == .send ? 1 : -1), 0) }
+        return underWay >= 3 * facts.nodes.count
+      }
+  }
+
+  /// Whether messages that set nothing off may be what it is about.
+  var needsAllLines: Bool { !lesson.isEmpty || !facts.liars.isEmpty || facts.adversary != nil }
 
   /// The median time that its first thousand arrivals were on their way; nil where none is seen at both ends.
   var medianLatency: Elapsed? {

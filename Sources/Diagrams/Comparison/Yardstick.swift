@@ -75,7 +75,7 @@ enum Yardstick: String {
       // Ballots have numbers of their own, which these are not.
       let first = index == 0 ? ["\(self == .ballots ? "attempt" : "election")\(last > index ? "s" : "") \(number)"] : []
       let wordings = lack.map { ["\($0) for \(length)", length] } ?? first + [number]
-      mark(along, lanes, on: &canvas)
+      mark(along, lanes, goesOn: isTime && places[index][1] > axis.end + 0.5, on: &canvas)
       for words in wordings.suffix(isNamed ? 1 : 2) where index > lastLabelled {
         let width = canvas.width(words, size: Metrics.smallSize, weight: .semibold)
         let x = max(
@@ -98,8 +98,8 @@ enum Yardstick: String {
     }
   }
 
-  /// A bracket over a tint; for an instant, a tick over a hairline.
-  private func mark(_ along: ClosedRange<Double>, _ lanes: ClosedRange<Double>, on canvas: inout Canvas) {
+  /// A bracket over a tint; for an instant, a tick over a hairline. One that `goesOn` beyond the axis ends in a head.
+  private func mark(_ along: ClosedRange<Double>, _ lanes: ClosedRange<Double>, goesOn: Bool, on canvas: inout Canvas) {
     let (theme, top) = (canvas.theme, lanes.lowerBound - 8)
     let area = Rect(minX: along.lowerBound, minY: top, maxX: along.upperBound, maxY: lanes.upperBound + 3)
     if area.width > 0 {
@@ -109,6 +109,8 @@ enum Yardstick: String {
         .line(Point(area.minX, top), Point(area.minX, area.maxY)), theme.hair, width: 1, Tag(.grid), in: .ground)
     }
     let bracket = [(area.minX, 5.0), (area.minX, 0), (area.maxX, 0), (area.maxX, 5)].map { Point($0, top + $1) }
-    canvas.stroke(.polyline(bracket), theme.ink, width: 1.1, Tag(.connector, style: "yardstick"), in: .lane)
+    let tag = Tag(.connector, style: "yardstick")
+    canvas.stroke(.polyline(Array(bracket.prefix(goesOn ? 3 : 4))), theme.ink, width: 1.1, tag, in: .lane)
+    if goesOn { canvas.fill(ValuePlot.head(at: Point(area.maxX + 6, top)), theme.ink, tag, in: .mark) }
   }
 }

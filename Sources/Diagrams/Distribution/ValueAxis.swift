@@ -59,8 +59,11 @@ struct ValueAxis {
       let first = values.first { $0 > 0 } ?? 1
       let (low, high) = (log10(Double(first)), log10(Double(most)))
       let air = max((high - low) / 25, (1 - (high - low)) / 2)
+      // A power of ten just below the least value is worth its room: the first tick would else be far off.
+      let power = low.rounded(.down) - 0.12
       scale = .logarithmic(
-        low: low - air, high: high + air, left: start + (least > 0 ? 0 : Self.zeroRoom), bar: min(bar * 1.6, 9))
+        low: low - power < 0.45 ? min(low - air, power) : low - air, high: high + air,
+        left: start + (least > 0 ? 0 : Self.zeroRoom), bar: min(bar * 1.6, 9))
     } else {
       // A histogram may begin anywhere; it begins at zero as long as that costs less than a quarter of the width.
       let origin = least > most / 4 && most > least ? least - (most - least) / 10 : 0

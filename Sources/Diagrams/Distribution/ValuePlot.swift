@@ -138,7 +138,7 @@ struct ValuePlot {
     canvas.fill(Self.head(at: Point(tip, y)), theme.ink, tag, in: .mark)
   }
 
-  private static func head(at tip: Point) -> Path {
+  static func head(at tip: Point) -> Path {
     .polyline([tip, tip + Point(-7, -3.2), tip + Point(-7, 3.2)], closed: true)
   }
 
@@ -188,11 +188,21 @@ struct ValuePlot {
       sentences.append(
         "Shaded: 95 % confidence of the median\(hasOpenTail ? "; too few runs for that of" : " and") the 95 % mark.")
     }
-    if plots.contains(where: { !$0.row.censored.isEmpty }) {
-      sentences.append("Hatched: only a lower bound, from where the run ended.")
-    }
-    if axis.isLogarithmic { sentences.append("Bars on a logarithmic axis.") }
-    return sentences
+    return sentences + key(toBarsOf: plots)
+  }
+
+  /// The same where they stand beside something else.
+  static func briefKey(to plots: [ValuePlot]) -> [String] {
+    guard !key(to: plots).isEmpty else { return [] }
+    let hasTail = plots.contains { $0.tail?.high != nil }
+    let whose = hasTail ? "median and 95 % mark" : "the median"
+    let tint = plots.contains { !$0.bandsOfConfidence.isEmpty } ? " Tint: 95 % confidence of \(whose)." : ""
+    return ["Dot: median. Line: 5 % to 95 % of runs." + tint] + key(toBarsOf: plots)
+  }
+
+  private static func key(toBarsOf plots: [ValuePlot]) -> [String] {
+    (plots.allSatisfy(\.row.censored.isEmpty) ? [] : ["Hatched: only a lower bound, from where the run ended."])
+      + (plots.first?.axis.isLogarithmic == true ? ["Bars on a logarithmic axis."] : [])
   }
 }
 

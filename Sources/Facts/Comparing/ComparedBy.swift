@@ -117,6 +117,23 @@ public struct RunSources: Sendable {
     return Set(settings.joined().filter { !shared.contains($0) }.map(\.key)).sorted()
   }
 
+  /// Whether runs of one scenario and seed differ in a range from which times are drawn: they part at the first of those.
+  package var differInRanges: Bool {
+    let ends = variedValues.map { $0.split(separator: "..").map { Elapsed(parsing: String($0)) } }
+    return ends.allSatisfy { !$0.contains(nil) } && ends.contains { Set($0).count > 1 }
+  }
+
+  /// Whether runs of one scenario and seed differ in a chance, such as that of a loss.
+  package var differInChances: Bool { variedValues.contains { $0.hasSuffix("%") } }
+
+  /// Whether runs of one scenario and seed differ in a length of time, which moves all that is drawn later.
+  package var differInTimes: Bool { variedValues.contains { Elapsed(parsing: $0) != nil && Int($0) == nil } }
+
+  private var variedValues: [String] {
+    guard scenario != nil, !seedsDiffer, case let keys = variedKeys else { return [] }
+    return all.flatMap { $0?.parameters ?? [] }.filter { keys.contains($0.key) }.map(\.value)
+  }
+
   /// Where runs of one scenario and seed differ in several settings: for each of these, what it is in every run.
   package var factors: [[Header.Parameter]] {
     guard scenario != nil, !seedsDiffer, variedKeys.count > 1 else { return [] }

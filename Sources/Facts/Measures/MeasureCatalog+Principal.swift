@@ -15,10 +15,10 @@ extension MeasureCatalog {
     func named(_ name: String) -> Measure { measures.first { $0.name == name } ?? measures[0] }
     func rows(_ name: String) -> [Statistics] { statistics(named(name)) }
     func hasValues(_ name: String) -> Bool { rows(name).contains { $0.count > 0 } }
-    /// Whether one median is more than twice another.
-    func areFarApart(_ name: String) -> Bool {
+    /// Whether one median is more than so many `fifths` of another.
+    func areFarApart(_ name: String, fifths: Int64 = 10) -> Bool {
       let medians = rows(name).compactMap(\.median)
-      return medians.max() ?? 0 > 2 * (medians.min() ?? 0)
+      return (medians.max() ?? 0) * 5 > fifths * (medians.min() ?? 0)
     }
     func differs(_ name: String) -> Bool {
       let rows = rows(name).filter { $0.count > 0 }
@@ -49,6 +49,10 @@ extension MeasureCatalog {
     {
     // Replicas that agree about as soon differ in what it costs them.
     case "time-apart" where !areFarApart("time-apart") && areFarApart("bytes-sent"): return named("bytes-sent")
+    // A leader that is deposed by its successor leaves no time without one.
+    case "time-without-leader"
+    where !areFarApart("time-without-leader", fifths: 6) && areFarApart("elections", fifths: 9):
+      return named("elections")
     // News that mostly die out are measured by their residue, unless that is mostly one and the same, as a node that is down makes it.
     case "time-to-all" where rows("time-to-all").contains { $0.missing > $0.count }:
       // Who has not heard when a run is cut off is no residue.

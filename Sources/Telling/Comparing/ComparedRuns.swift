@@ -160,6 +160,9 @@ public struct ComparedRuns: Sendable {
     }
     sentences += settings.map(\.title) + sharedHarms.map(\.title)
     if let zero { sentences.append(Wording.origin(zero)) }
+    if partByChance || sources.differInTimes && facts.contains(where: { $0.elections.count > 1 }) {
+      sentences.append(Wording.onlyOneRunEach)
+    }
     return sentences.filter { !$0.isEmpty }.joined(separator: " ")
   }
 
@@ -175,6 +178,13 @@ public struct ComparedRuns: Sendable {
   public var haveOneCourse: Bool {
     comparison.isDetailed && Set(facts.map(\.nodes.count)).count == 1
       && (runs.count == 2 || sources.shared?.seed != nil)
+  }
+
+  /// Whether they draw other times, or lose so many messages that the first of these explains nothing.
+  package var partByChance: Bool {
+    sources.differInRanges
+      || sources.differInChances
+        && runs.contains { $0.lossesByChance > 3 }
   }
 
   /// The network of all, and what else differs than the names of the scenarios say.
@@ -216,6 +226,9 @@ public struct ComparedRuns: Sendable {
   public func lesson(of index: Int) -> String {
     decisions != nil && Set(facts.map(\.header.system)).count > 1 ? Caption(stories[index]).headline : ""
   }
+
+  /// By run, where no first difference says why they end as they do: see ``Caption/accounts(of:_:)``.
+  package var accounts: [String] { partByChance ? Caption.accounts(of: runs, wholeFacts) : runs.map { _ in "" } }
 
   /// What is said of one run as such.
   package func summary(of index: Int) -> any Sentence { stories[index].summary() }
@@ -280,4 +293,25 @@ public struct ComparedRuns: Sendable {
     let first = names[0].count > 30 || names[0].contains(",") ? "the first run" : names[0]
     return courseSentence(index)?.told(in: stories[index].words, besides: stories[0].words, called: first) ?? ""
   }
+}
+
+extension Caption {
+  /// By run its own headline, for the rows of a comparison, unless all goes well in it. All are empty where that would not tell them apart, where times count from
+  /// another zero, and where nodes decide no single value, or do so in ballots, which a row shows itself.
+  package static func accounts(of runs: [AlignedRun], _ facts: [RunFacts]) -> [String] {
+    let areTold =
+      runs.allSatisfy { $0.zero == .zero } && facts.allSatisfy { $0.tellsOfDecisions && $0.elections.isEmpty }
+    let headlines = areTold ? facts.map { Caption(Story($0)).headline } : []
+    guard Set(headlines).count > 1 else { return runs.map { _ in "" } }
+    return zip(runs, zip(facts, headlines)).map { run, told in
+      let (facts, headline) = told
+      let isAborted = facts.decided.contains { facts.text($0.value) == RunFacts.abort }
+      return facts.faults.isEmpty && run.lossesByChance == 0 && !isAborted ? "" : headline
+    }
+  }
+}
+
+extension AlignedRun {
+  /// O(events).
+  fileprivate var lossesByChance: Int { timeline.events.count { $0.kind == .drop && $0.cause == .loss } }
 }

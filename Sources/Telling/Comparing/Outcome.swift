@@ -91,7 +91,11 @@ extension AlignedRun {
     let successor = (fall ?? vacancy).flatMap { fall in leads.first { $0.stretch.from > fall } }
     guard let leadership = successor ?? leads.first(where: { $0.stretch.from > Instant.zero }) else { return nil }
     let at = leadership.stretch.from - Instant.zero
-    let tried = facts.elections.count { $0.start - zero <= at && $0.term <= leadership.term }
+    // Counted as they begin: a rival may begin later with a lower ballot.
+    let begun = facts.elections.first { $0.term == leadership.term }?.start
+    let tried = facts.elections.count { election in
+      begun.map { election.start <= $0 } ?? (election.start - zero <= at && election.term <= leadership.term)
+    }
     let zeros = facts.faults.flatMap { [$0.start, $0.finish] }.filter { $0.at == zero && zero > .zero }
     let end = EndsWithLeader(
       leadership: leadership, at: instant(at, facts), elections: Count("elections so far", tried),

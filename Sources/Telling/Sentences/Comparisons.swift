@@ -124,7 +124,7 @@ struct NumberDiffers: TableSentence {
     if let alike = number.alike { return Wording.alike(number.labels, alike) }
     let (told, other) = isChange ? (known[1], known[0]) : (known[0], known[1])
     let alone = number.told(other)
-    let second = alone == "no" ? "none" : alone
+    let second = other == 0 ? "none" : alone
     return ["\(by.opening): \(number.brief(told)) \(isChange ? "instead of" : "against") \(second)"]
   }
 }
@@ -222,6 +222,10 @@ struct NumberRanges: TableSentence {
       let odd = [high, low].first(where: { value in known.count { $0 == value } == 1 }), let name = names(with: odd)
     {
       let usual = odd == high ? low : high
+      if case .values = by {
+        let others = usual == 0 ? "none" : number.told(usual)
+        return ["\(Wording.capitalised(Wording.with(name))): \(number.brief(odd)) instead of \(others)", range]
+      }
       let others = usual == 0 ? "none" : "\(number.told(usual)) each"
       return [by.opened("\(name): \(number.brief(odd)); the others: \(others)"), range]
     }

@@ -121,6 +121,9 @@ extension Wording {
   /// What the zero of a shared axis is: "Time counts from the crash."
   static func origin(_ zero: String) -> String { "Time counts from \(zero)." }
 
+  /// Of single runs that differ in what is drawn at random.
+  static let onlyOneRunEach = "One run each, not an average."
+
   /// "with push-pull"; a label that is a sentence stands in quotes: "with “A lies”".
   static func with(_ label: String) -> String { isClause(label) ? "with “\(label)”" : "with \(label)" }
 
