@@ -108,8 +108,10 @@ extension ComparisonData {
     for (row, account) in Caption.accounts(of: medians, rows.map(\.facts)).enumerated() { rows[row].account = account }
     let statistics = reports.map(\.withoutFailures)
     let hasFailures = reports.contains { $0.failures > 0 }
+    let hasEndless = rows.contains { $0.censored.contains(Statistics.never) }
     let subtitles = [nil, measure].map {
-      cases.subtitle(of: rows.map(\.facts), seeds: seeds, zero: zero, hasFailures: hasFailures, unseen: $0)
+      cases.subtitle(
+        of: rows.map(\.facts), seeds: seeds, zero: zero, hasFailures: hasFailures, hasEndless: hasEndless, unseen: $0)
     }
     self.init(
       title: cases.headline(measure, statistics), subtitle: subtitles[0],

@@ -71,10 +71,13 @@ extension Panel {
         happening.startsAbove
         ? placer.place(fromAbove: rect, words[0], color: color, on: canvas)
         : happening.standsAbove ? placer.place(above: rect, words, color: color, on: canvas) : nil
+      // Between the lanes of a story, "crashes" that has moved off its cross is read as said of a neighbour.
+      let mayMove = happening.side == nil && !(isStory && color == canvas.theme.fail)
       let text =
-        happening.side == nil
-        ? above ?? placer.place(near: rect, words, color: color, on: canvas)
-        : placer.place(beside: rect, words, weight: .semibold, color: color, towards: happening.side, on: canvas)
+        (happening.side == nil ? above : nil)
+        ?? (mayMove
+          ? placer.place(near: rect, words, color: color, on: canvas)
+          : placer.place(beside: rect, words, weight: .semibold, color: color, towards: happening.side, on: canvas))
       if let text {
         canvas.add(.text(legible(text, canvas.theme)), Tag(.label, node: happening.node, style: "happening"), in: .text)
       }

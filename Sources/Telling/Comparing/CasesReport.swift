@@ -68,9 +68,11 @@ public struct CasesReport: Sendable {
   ///   - seeds: how many runs each row has.
   ///   - zero: what the axis calls zero: "the first leader"; nil for the start.
   ///   - hasFailures: whether some of these runs could not be made or aligned.
+  ///   - hasEndless: whether some of them will never have a value.
   ///   - unseen: what they are the medians of, for a picture without the distributions.
   public func subtitle(
-    of medians: [RunFacts], seeds: Int, zero: String?, hasFailures: Bool = false, unseen: Measure? = nil
+    of medians: [RunFacts], seeds: Int, zero: String?, hasFailures: Bool = false, hasEndless: Bool = false,
+    unseen: Measure? = nil
   ) -> String {
     let stories = medians.map { Story($0) }
     let about = RunsAbout(summaries: stories.map { $0.summary() }, source: nil)
@@ -78,7 +80,9 @@ public struct CasesReport: Sendable {
     var sentences = [about.systemsAndSizes(in: stories.map(\.words), called: labels) + "."]
     if let zero { sentences.append(Wording.origin(zero)) }
     sentences.append(
-      RowsShowMedians(runs: Count("runs of a row", seeds), hasFailures: hasFailures, measure: unseen?.title).title)
+      RowsShowMedians(
+        runs: Count("runs of a row", seeds), hasFailures: hasFailures, hasEndless: hasEndless, measure: unseen?.title
+      ).title)
     return sentences.joined(separator: " ")
   }
 

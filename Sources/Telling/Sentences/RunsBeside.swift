@@ -171,12 +171,15 @@ struct MedianOfRow: TableSentence {
 struct RowsShowMedians: TableSentence {
   let runs: Count
   var hasFailures = false
+  /// Whether some runs will never have a value, and so have no bar.
+  var hasEndless = false
   /// The title of the measure by which they are the medians, where no bars show it.
   var measure: String?
 
   var wordings: [String] {
     let median = "the median of \(hasFailures ? "up to " : "")\(Wording.digits(runs.number)) runs"
-    return [measure.map { "Each run is \(median), by \($0)." } ?? "Each row shows \(median); the bars show all."]
+    let bars = hasEndless ? "all but those that wait in vain" : "all"
+    return [measure.map { "Each run is \(median), by \($0)." } ?? "Each row shows \(median); the bars show \(bars)."]
   }
 }
 
