@@ -104,7 +104,7 @@ public struct ComparisonData: Sendable {
   public var method = ""
   /// Whether rows show where they first differ, and in grey what they share.
   public var showsCourses = true
-  /// Whether they do not in ``ComparisonFigure/Form/rows``, which tell more of each run than where chance first parts them.
+  /// Whether chance parts the runs; ``ComparisonFigure/Form/rows`` then has no first differences and no grey.
   package var partByChance = false
   /// What is torn out of the shared axis, in order.
   var tears: [(from: Instant, to: Instant)] = []

@@ -39,7 +39,8 @@ enum ComparisonMetrics {
   /// One lane in so many is named.
   static func nameStep(_ gap: Double) -> Int { max(1, Int((13 / gap).rounded(.up))) }
 
-  /// The distance of neighbouring lanes: names fit down to 13. Where no leader is kept up, messages are what a row shows, and need heads.
+  /// The distance of neighbouring lanes: names fit down to 13. Without upkeep, messages are what a row shows, and need heads; ballots
+  /// that are drawn as trunks count as upkeep.
   static func laneGap(_ lanes: Int, rows: Int, hasUpkeep: Bool) -> Double {
     switch (lanes, rows) {
     case (...3, ...2): 34

@@ -6,7 +6,7 @@ import Timelines
 /// The two sides of all cuts of a run, where other nodes reach both.
 ///
 /// No order of lanes parts such sides and leaves all other links whole. So an overview has the lanes of the sides alone, with a wall between
-/// them; the enlargement has those who reach both, and no wall; and a ``LinkMap`` shows who reaches whom.
+/// them; the enlargement has those who reach both, and no wall; and a ``LinkMap`` shows who reaches whom, unless the wall says so.
 struct Severance {
   let sides: [[NodeID]]
 

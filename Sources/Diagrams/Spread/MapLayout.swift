@@ -161,8 +161,8 @@ struct MapLayout {
       bent(start.toward(middle, by: share), end.toward(middle, by: share))
     }
     if steps(from: one, to: other) > 2 {
-      // Each end leaves towards the middle: a straight one would graze the arrows between the neighbours of its ends. Arcs that meet
-      // a circle squarely cross each other once at most, and only where they have to.
+      // Each end leaves towards the middle: a straight one would graze the arrows between the neighbours of its ends. The first choice
+      // is nearly the arc that meets the circle squarely: two such arcs cross once at most.
       func handles(of point: Point) -> [Point] {
         let radius = (middle - point).length
         // A short one has to get round the discs of the inner circle.

@@ -14,7 +14,7 @@ enum SpreadMetrics {
   static let mostWithLargeDiscs = 30
   /// A map has no more nodes, unless it is a grid.
   static let mostOnMap = 250
-  /// A small world in which more nodes hear by a shortcut takes the page.
+  /// A small world in which more nodes hear by a shortcut takes the page; one with large discs, where twice as many do.
   static let fewShortcuts = 4
   /// Rings closer than this are no rings.
   static let closestRings = 2.2
