@@ -39,7 +39,14 @@ struct QuorumTests {
     #expect(try size("1 + if(flaws=half, R, 2)", nodes: 6) == 3)
   }
 
-  @Test(arguments: ["if(flaws, 1, 2)", "if(flaws=3, 1, 2)", "if(flaws=half, 1)", "if(flaws=half, 1, 2", "n = 3"])
+  @Test func `a setting that is 0, or that the run lacks, may stand for the usual number`() throws {
+    let expression = "if(faulty=0, (n - 1) / 3, faulty)"
+    #expect(try size(expression, nodes: 7) == 2)
+    #expect(try size(expression, nodes: 7, [("faulty", "0")]) == 2)
+    #expect(try size(expression, nodes: 7, [("faulty", "1")]) == 1)
+  }
+
+  @Test(arguments: ["if(flaws, 1, 2)", "if(flaws=, 1, 2)", "if(flaws=half, 1)", "if(flaws=half, 1, 2", "n = 3"])
   func `a choice with a part missing is refused`(text: String) {
     #expect(throws: QuorumError.self) { try QuorumExpression(text) }
   }

@@ -134,11 +134,17 @@ struct QuorumParser {
     }
   }
 
-  /// `name "=" name "," sum "," sum`.
+  /// `name "=" (name | number) "," sum "," sum`.
   private mutating func choice() throws(QuorumError) -> QuorumTerm {
     let setting = try name("the name of a setting")
     guard take("=") else { throw unexpected("= and a word, as in if(flaws=halfQuorum, n / 2, majority)") }
-    let word = try name("a word that the setting may have")
+    let word: String
+    if case .number(let number) = next {
+      word = String(number)
+      position += 1
+    } else {
+      word = try name("a word or a number that the setting may have")
+    }
     guard take(",") else { throw unexpected("a comma and the number with that word") }
     let then = try sum()
     guard take(",") else { throw unexpected("a comma and the number without that word") }

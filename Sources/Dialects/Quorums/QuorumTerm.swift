@@ -51,9 +51,9 @@ struct QuorumScope {
   let faulty: Int?
   let settings: [(key: String, value: String)]
 
-  /// Whether a setting is that word, or a list with it. One that the run lacks has none.
+  /// Whether a setting is that word, or a list with it. One that the run lacks is 0, and has no other word.
   func has(_ word: String, in setting: String) -> Bool {
-    settings.last { $0.key == setting }?.value.split(separator: ",").contains { $0 == word } ?? false
+    settings.last { $0.key == setting }?.value.split(separator: ",").contains { $0 == word } ?? (word == "0")
   }
 
   func value(of name: String) throws(QuorumError) -> Int {
