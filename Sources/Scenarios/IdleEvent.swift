@@ -17,6 +17,24 @@ extension Scenario {
     var traces = Traces(run: run)
     return events.compactMap { event in traces.verdict(on: event).map { IdleEvent(directive: event, verdict: $0) } }
   }
+
+  /// A sentence for each kind of which `run` has fewer than ``faults`` asks for, those of the
+  /// ``events`` included. O(events of the run).
+  package func shortfalls(in run: Timeline) -> [String] {
+    guard let faults else { return [] }
+    let absent = "it finds no leader, or its node out of action already"
+    let kinds: [(EventKind, Int, String, String)] = [
+      (.crash, faults.crashes.lowerBound, "crashes", absent), (.pause, faults.pauses.lowerBound, "pauses", absent),
+      (.partition, faults.partitions.lowerBound, "partitions", "all nodes are drawn for one side"),
+    ]
+    return kinds.compactMap { kind, least, key, reason in
+      let count = least > 0 ? run.events.count { $0.kind == kind } : 0
+      guard count < least else { return nil }
+      return
+        "faults: \(key) asks for at least \(least), and the run has \(count): a fault does nothing where \(reason), "
+        + "or the run is over; try another seed"
+    }
+  }
 }
 
 /// Finds what directives have left in a run.

@@ -18,7 +18,7 @@ extension Console {
       late > 0 ? ["the run ends at \(end), before \(late) of the scenario’s \(scenario.events.count) events"] : []
     lines += idle.prefix(mostIdleEvents).map(\.description)
     if idle.count > mostIdleEvents { lines.append("\(idle.count) events in all do not do what they say") }
-    for line in lines { note("note: \(label.map { $0 + ": " } ?? "")\(line)") }
+    for line in lines + scenario.shortfalls(in: run) { note("note: \(label.map { $0 + ": " } ?? "")\(line)") }
   }
 
   /// Whoever stops a run early means to leave events out, but may not think of the author's words among them.

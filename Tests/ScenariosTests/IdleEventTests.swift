@@ -26,6 +26,18 @@ struct IdleEventTests {
     }
   }
 
+  @Test func `random faults that happen less often than is asked for are told of`() throws {
+    let text = "protocol: raft\nnodes: 3\nduration: 2s\nfaults: {crashes: 3..3, between: 0ms..600ms}"
+    let scenario = try Scenario(reading: text, file: "s.yaml", name: "s")
+    let outcomes = try (0..<40 as Range<UInt64>).map { seed in
+      let run = try scenario.run(seed: seed)
+      let isShort = run.events.count { $0.kind == .crash } < 3
+      #expect(scenario.shortfalls(in: run).count == (isShort ? 1 : 0), "seed \(seed)")
+      return isShort
+    }
+    #expect(Set(outcomes).count == 2)
+  }
+
   @Test(arguments: [
     (["when: E crashes, note: never"], "that never happens"),
     (["at: 1ms, partition: [[leader, A], [others]]"], "cuts {A} | {B, C, D, E}"),
