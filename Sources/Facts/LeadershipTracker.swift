@@ -31,7 +31,8 @@ struct LeadershipTracker {
   /// Whether a new leader takes no writes until it says that it is established, and those that have not said so yet.
   private let needsEstablishing: Bool
   private var isProspective: Set<NodeID> = []
-  /// Where leaders need establishing: who has left its leader and looks for one. It takes nothing from any until it has joined it again.
+  /// Where leaders need establishing, who has left its leader and looks for one; where nobody votes, who recovers. It takes nothing from
+  /// any leader until it has joined it again.
   private var isLooking: Set<NodeID> = []
   /// By leader: who has lost entries under it and has acknowledged nothing since. Only looked up.
   private var forgetful: [NodeID: [NodeID]] = [:]
@@ -133,7 +134,7 @@ struct LeadershipTracker {
     let isNewTerm = event.term.isKnown && event.term != terms[node]
     if isNewTerm { terms[node] = event.term }
     let wasLeading = current[node] != nil
-    let turns = needsEstablishing && isLooking.contains(event.node) != (event.role == .preCandidate)
+    let turns = (needsEstablishing || !needsMajority) && isLooking.contains(event.node) != (event.role == .preCandidate)
     if turns { isLooking.formSymmetricDifference([event.node]) }
     defer {
       if !running.isEmpty || !writable.isEmpty, isNewTerm || wasLeading || turns || event.role == .leader {

@@ -7,6 +7,11 @@ extension RunFacts {
     header.settings.last { $0.key == "flaws" }?.value.split(separator: ",").map(String.init) ?? []
   }
 
+  /// How many liars its protocol is made for among its nodes; nil where the dialect does not say.
+  package var toleratedLiars: Int? {
+    try? dialect.faulty?.number(nodes: nodes.count, settings: header.settings.map { ($0.key, $0.value) })
+  }
+
   /// Whether a flaw lets half of the nodes or fewer commit, so that two leaders can.
   package var maySplitBrain: Bool { !flaws.isEmpty && 2 * commitQuorum <= nodes.count }
 

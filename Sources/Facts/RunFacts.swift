@@ -19,7 +19,7 @@ public struct RunFacts: Hashable, Sendable {
   /// These themselves: whom a node reaches depends on them all the same.
   var untoldOutages: [Outage] = []
   /// What began before a window, whole: an election that reaches into it may have begun under them.
-  var earlierOutages: [Outage] = []
+  package internal(set) var earlierOutages: [Outage] = []
   var earlierCuts: [Cut] = []
   /// What was taken off the names of all nodes; nil when they are whole. See ``withShortNames()``.
   public internal(set) var sharedName: SharedName?

@@ -320,10 +320,11 @@ extension Wording {
     return "The \(begin < other.stretch.from ? "earlier" : "later") cut heals."
   }
 
-  /// "the heal"; "the heal at 741 ms" where another cut has ended since, by an `instant`.
+  /// "the heal"; "the heal at 741 ms" where another cut has ended since, by an `instant`; "the heal of one cut" where another still stands.
   func heal(of cut: Cut, before instant: Instant) -> String {
+    let isPartial = cuts(outlasting: cut).contains { instant < $0.stretch.to }
     let isLatest = !cuts.contains { !$0.stretch.isOpen && cut.stretch.to < $0.stretch.to && $0.stretch.to <= instant }
-    return "the \(cut.provenance == .logged ? "" : "apparent ")heal"
+    return "the \(cut.provenance == .logged ? "" : "apparent ")heal\(isPartial ? " of one cut" : "")"
       + (isLatest ? "" : " at \(self.instant(cut.stretch.to))")
   }
 
@@ -384,7 +385,11 @@ extension Wording {
 
   /// "C sends damaged and conflicting messages"; nil when nobody lies.
   func lies(of liars: [LiarCount]) -> String? {
-    guard liars.count == 1, let liar = liars.first else { return liars.isEmpty ? nil : Self.count(liars.count, "liar") }
+    guard let liar = liars.first else { return nil }
+    guard liars.count == 1 else {
+      return Self.count(liars.count, "liar")
+        + (liars.count > toleratedLiars ?? .max ? ", more than it is made for" : "")
+    }
     let kinds: [(Lie, String)] = [
       (.corrupt, "damaged"), (.equivocate, "conflicting"), (.forge, "forged"), (.replay, "old"), (.flood, "repeated"),
       (.delay, "late"), (.version, "misnumbered"),

@@ -38,6 +38,8 @@ package struct Wording {
   /// Whether time passes between a client's asking and the `request` of a node: on the network, or in a queue.
   private var requestsWait = false
   private var slowDisks: [DiskFault] = []
+  /// Nil where nobody lies, or the dialect does not say.
+  private(set) var toleratedLiars: Int?
 
   /// Those of the run, so that the end of one is not told as that of all.
   private(set) var cuts: [Cut] = []
@@ -80,6 +82,7 @@ package struct Wording {
     (clock, longValues) = (facts.clock, facts.longValues)
     (cuts, outages, commitments, requests) = (facts.cuts, facts.outages, facts.commitments, facts.requests)
     requestsWait = facts.header.settings.contains { ["clients", "disk", "service"].contains($0.key) }
+    toleratedLiars = facts.liars.isEmpty ? nil : facts.toleratedLiars
     slowDisks = facts.diskFaults.filter { $0.kind == .slow }
     laneNames = facts.laneNames
     adoptLaneNames()

@@ -18,19 +18,19 @@ extension NaiveChecks {
       let promises = run.messages.values.filter { $0.target == node && $0.kind == "yes" }
       let sent = run.messages.values.filter { $0.source == node && $0.sent == at && $0.kind == "append" }
       let asked = run.events("request", on: node).filter { $0.time <= at }.compactMap { $0.text("text") }
+      let reports = promises.filter {
+        $0.term == sent.first?.term && $0.received.contains { $0 <= at }
+          && $0.fields["entries"].list.contains { $0.list.last == claim["value"] }
+      }
+      let reporters = Set(claim["reporters"].texts)
       return sent.allSatisfy { $0.fields["value"].text == claim["value"].text }
+        && (sent.isEmpty || reporters == Set(reports.map(\.source)).subtracting([node]))
         && (claim["own"] == .null || asked.contains(claim["own"].text ?? ""))
         && (claim["deciding_voter"].text.map { voter in
           promises.contains { $0.source == voter && $0.received.contains(at) }
         } ?? true)
-        && (claim["reporter"].text.map { reporter in
-          promises.contains {
-            $0.source == reporter && $0.received.contains { $0 <= at }
-              && $0.fields["entries"].list.contains { $0.list.last == claim["value"] }
-          }
-        }
-          ?? (claim["own"] == .null || claim["value"] == .null || claim["own"] == claim["value"]
-            || claim["earlier"].number != nil))
+        && (!reporters.isEmpty || claim["own"] == .null || claim["value"] == .null || claim["own"] == claim["value"]
+          || claim["earlier"].number != nil)
     },
     "refuse": { run, claim in
       let heard = claim["nodes"].texts.map { node in

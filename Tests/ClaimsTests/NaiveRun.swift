@@ -352,7 +352,7 @@ final class NaiveRun {
   }
 
   private func isLooking(_ node: String, at time: Int) -> Bool {
-    header["system"].text == "zab-ensemble"
+    ["zab-ensemble", "viewstamped"].contains(header["system"].text)
       && states.last { $0.node == node && $0.time <= time }?.text("role") == "pre-candidate"
   }
 

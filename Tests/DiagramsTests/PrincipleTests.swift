@@ -11,7 +11,8 @@ import Timelines
 struct PrincipleTests: SpaceTimeCases {
   /// Those of the dialect that stand in the picture.
   private func principles(in scene: Scene, of run: Timeline) -> Set<Occasion> {
-    Set(RunFacts(of: run, in: library).dialect.principles.filter { scene.saysWhole($0.value) }.keys)
+    let stated = RunFacts(of: run, in: library).dialect.principles
+    return Set(stated.filter { $0.value.split(separator: "{liars}").map(String.init).allSatisfy(scene.saysWhole) }.keys)
   }
 
   private func hasPrinciples(_ scene: Scene) -> Bool { scene.items.contains { $0.tag.style == "principle" } }

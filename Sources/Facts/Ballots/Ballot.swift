@@ -23,8 +23,8 @@ package struct Proposal: Hashable, Sendable {
   package var value: LabelID?
   /// What the proposer itself had been asked for.
   package var own: LabelID?
-  /// Who reported to have accepted the value.
-  package var reporter: NodeID?
+  /// Whose promises, of those that it counted, reported to have accepted the value.
+  package var reporters: [NodeID] = []
   /// The last earlier ballot in which the proposer itself had accepted the value.
   package var earlier: Term?
 }
@@ -81,13 +81,13 @@ extension Episodes {
     if grants.count + 1 == majority.size { proposal.decidingVoter = grants.last { $0.received == at }?.voter }
     guard let value = facts.proposal(of: node, in: ballot.term, at: at) else { return proposal }
     proposal.value = value
-    proposal.reporter = grants.first { $0.accepted == value }?.voter
+    proposal.reporters = grants.filter { $0.accepted == value }.map(\.voter)
     // Of several things that it was asked for, it may propose any.
-    proposal.own = proposal.reporter == nil && wasAsked(node, for: value, by: at) ? value : asked(node, by: at)
+    proposal.own = proposal.reporters.isEmpty && wasAsked(node, for: value, by: at) ? value : asked(node, by: at)
     if proposal.own.map({ $0 != value }) ?? false {
       proposal.earlier = facts.ballot(inWhich: node, accepted: value, before: ballot.term, by: at)
       // It has taken over the wish of another node, and gives up none.
-      if proposal.earlier == nil, proposal.reporter == nil { proposal.own = nil }
+      if proposal.earlier == nil, proposal.reporters.isEmpty { proposal.own = nil }
     }
     return proposal
   }

@@ -35,7 +35,8 @@ extension Proposal: Claimable {
         "proposes",
         [
           .init("node", .node(node)), .init("at", .time(at)), .init("value", .text(value)),
-          .init("own", .text(own)), .init("deciding_voter", .node(decidingVoter)), .init("reporter", .node(reporter)),
+          .init("own", .text(own)), .init("deciding_voter", .node(decidingVoter)),
+          .init("reporters", .nodes(reporters)),
           .init("earlier", .term(earlier)),
         ])
     ]

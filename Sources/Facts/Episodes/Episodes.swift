@@ -163,21 +163,22 @@ extension Episodes {
   package func isSplit(_ election: Election) -> Bool { election.outcome == .split && couldBeWon(election) }
 
   /// Whether all its candidates have been removed, and only do not know it.
-  package func isAmongRemoved(_ election: Election) -> Bool {
-    election.candidacies.allSatisfy {
-      // A window may begin after they were.
-      facts.isRemoved($0.node, at: $0.start) || !facts.isImported && !facts.voters(at: $0.start).contains($0.node)
-    }
+  package func isAmongRemoved(_ election: Election) -> Bool { election.candidacies.allSatisfy(isOfRemoved) }
+
+  private func isOfRemoved(_ candidacy: Election.Candidacy) -> Bool {
+    // A window may begin after it was.
+    facts.isRemoved(candidacy.node, at: candidacy.start)
+      || !facts.isImported && !facts.voters(at: candidacy.start).contains(candidacy.node)
   }
 
-  /// Whether one of its candidates reaches a majority as it stands, without those whose answers a loss keeps from it, and those who refuse it
+  /// Whether one of its candidates that is a voter reaches a majority as it stands, without those whose answers a loss keeps from it, and those who refuse it
   /// though their vote is free: otherwise it would have failed without a rival too. True of logs; faults do not count where they are too many to be looked at one by one.
   package func couldBeWon(_ election: Election) -> Bool {
     guard !isAmongRemoved(election) else { return false }
     let hasManyFaults = facts.outages.count + facts.cuts.count > Self.detailed
     let spent = Set(election.candidacies.flatMap { [$0.node] + $0.votes.filter(\.isGrant).map(\.voter) })
     return facts.isImported
-      || election.candidacies.contains { candidacy in
+      || election.candidacies.filter { !isOfRemoved($0) }.contains { candidacy in
         let reached = hasManyFaults ? facts.nodeIDs : facts.reach(of: candidacy.node, at: candidacy.start)
         let unheard = Set(candidacy.lostAsks.map(\.voter) + candidacy.votes.filter { $0.lost == .loss }.map(\.voter))
           .subtracting(candidacy.granted + candidacy.refused)

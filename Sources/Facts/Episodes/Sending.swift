@@ -21,19 +21,23 @@ package struct Sending: Hashable, Fact {
 
 extension RunFacts {
   /// One for each such type, in order: the first from the first outage on or, of a type that one of the ``gatherings`` counts, the first
-  /// that it counts. Like those, only among the first 5,000 events.
+  /// that it counts; no two of one step. Like those, only among the first 5,000 events.
   package var sendings: [Sending] {
     guard !isImported, begin == .zero, dialect.messages.contains(where: { $0.deed != nil }) else { return [] }
     let (earliest, gatherings) = (outages.first?.stretch.from ?? .zero, gatherings)
     var types: Set<LabelID> = []
+    var last: Event?
     return timeline.events.prefix(5_000).compactMap { event in
       guard event.kind == .send, earliest <= event.time, event.time <= end else { return nil }
       let sent = message(event.message)
       guard !types.contains(sent.type), sent.source != sent.target, !liars.contains(where: { $0.node == event.node }),
         gatherings.first(where: { $0.type == sent.type })?.messages.contains(event.message) != false
       else { return nil }
+      guard dialect.deed(ofType: text(sent.type)) != nil, last?.node != event.node || last?.time != event.time else {
+        return nil
+      }
       types.insert(sent.type)
-      guard dialect.deed(ofType: text(sent.type)) != nil else { return nil }
+      last = event
       let isRepeat = timeline.events.prefix { $0.time < event.time }.contains { earlier in
         guard earlier.kind == .send, earlier.node == event.node else { return false }
         let other = message(earlier.message)

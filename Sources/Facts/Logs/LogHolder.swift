@@ -4,7 +4,7 @@ package import Timelines
 package enum LogHolder: Hashable, Sendable {
   case role(Role)
   case down
-  /// It is no voter, by the last configuration in its own log; of real logs, by that of the leader.
+  /// It is no voter, by the last configuration in its own log, or in those of the leader and all its voters; of real logs, by that of the leader.
   case learner, outsider
   case unknown
 }
@@ -27,6 +27,12 @@ extension RunFacts {
       let members = membership(of: isImported ? logs.reference : node, at: time)
       if members.halves.joined().contains(node) { continue }
       holders[Int(node.index)] = members.learners.contains(node) ? .learner : .outsider
+    }
+    // Who has been removed may not know it, and goes on following or standing. The word of the leader alone may yet be overwritten.
+    let voters = logs.leader.map { membership(of: $0, at: time).halves.joined() + [$0] } ?? []
+    let members = Set(voters.map { membership(of: $0, at: time) }.flatMap { $0.halves.joined() + $0.learners } + voters)
+    for node in nodeIDs where voters.count > 2 && !members.contains(node) && holders[Int(node.index)] != .down {
+      holders[Int(node.index)] = .outsider
     }
     return holders
   }

@@ -68,6 +68,8 @@ public struct Quorum: Hashable, Sendable {
     public var since: Instant
     /// The N nodes that should hold the key, in node order; members that are none of them stood in.
     public var holders: [NodeID]
+    /// The number of the request. One that arrives twice may have two quorums.
+    public var request = 0
   }
 
   /// A quorum of `members` in node order.

@@ -176,7 +176,7 @@ struct QuorumTracker {
     quorum.value = timeline.value(ofEvent: isRead ? index : request) ?? .empty
     quorum.access = Quorum.Access(
       key: timeline.key(ofEvent: request) ?? .empty, since: timeline.events[request].time,
-      holders: answers.voters.isEmpty ? timeline.nodeIDs : answers.voters.sorted())
+      holders: answers.voters.isEmpty ? timeline.nodeIDs : answers.voters.sorted(), request: Int(event.number))
     quorums.append(quorum)
   }
 

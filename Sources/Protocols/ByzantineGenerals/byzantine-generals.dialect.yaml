@@ -10,7 +10,7 @@ capabilities:
   election: false
   log: false
 quorums: {commit: 2f + 1}
-faulty: (n - 1) / 3
+faulty: if(traitors=0, (n - 1) / 3, traitors)
 settings: {messages=signed: signed orders, messages=oral: oral orders}
 strip: none
 milestones:

@@ -112,7 +112,7 @@ struct CRDT: NodeProgram {
     let before = sent.updateValue(message.next, forKey: peer) ?? 0
     if !buffer.isAcknowledged(below: before, by: peer), remarked.insert("repeats").inserted {
       turn.recordMilestone(
-        "repeats", "sends \(turn.name(peer)) again what is not acknowledged, with all since", peer: peer)
+        "repeats", "repeats to \(turn.name(peer)) what is not acknowledged, and adds what is new", peer: peer)
     }
     guard !remarked.contains("saves") else { return }
     let whole = Message(

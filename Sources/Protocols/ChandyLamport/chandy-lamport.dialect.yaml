@@ -37,5 +37,5 @@ rules:
 principles:
   steps:
     records: A node records at its first marker at the latest, and sends one on each link.
-    on-its-way: On a link that keeps order, what precedes the marker was sent before its sender recorded.
+    on-its-way: If a link keeps order and loses nothing, what precedes the marker left before its sender recorded.
     total: If links keep order and lose nothing, the run could have passed through this state.

@@ -56,10 +56,10 @@ rules:
   - no message crosses a cut
   - no violation recorded
 principles:
-  agreement: Acceptors tell all, so each node counts for itself.
   steps:
     fast: A fast ballot takes at least three quarters of the nodes. A node counts its own acceptance.
     collision: Where values compete, the fast way costs more than it saves.
     picks: Only a value that may have had a fast quorum has to be kept.
   sendings:
     propose: Each acceptor takes the first value that comes.
+    accepted: So every node counts for itself, and needs no leader to tell it.

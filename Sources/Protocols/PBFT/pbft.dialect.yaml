@@ -21,7 +21,7 @@ capabilities:
 quorums:
   election: if(flaws=smallQuorum, f + 1, (n + f) / 2 + 1)
   commit: if(flaws=smallQuorum, f + 1, (n + f) / 2 + 1)
-faulty: (n - 1) / 3
+faulty: if(faulty=0, (n - 1) / 3, faulty)
 strip: {question: "{leader}", nobody: nobody}
 milestones:
   asks-in-vain: {word: in vain, tells: headline}
@@ -78,11 +78,11 @@ rules:
 principles:
   fall: "Backups notice only by a request that is not executed in time."
   victory: The number of a view names its primary; a quorum has to ask for that view.
-  equivocation: With at most f liars, only one of the two can get a quorum of prepares.
+  equivocation: With {liars}, only one of the two can get a quorum of prepares.
   steps:
     asks-for-view: "A replica need not tell a silent primary from a lying one: it just times out."
     gives-up: Who does not see a view begin in time goes on to the next.
     asks-in-vain: One node alone cannot depose a primary, or a liar could.
   counts:
-    prepare: With the primary that is a quorum. With at most f liars, no other command gets this number.
+    prepare: With the primary that is a quorum. With {liars}, no rival gets this number.
     commit: This second round makes the command outlast a change of view.

@@ -12,7 +12,7 @@ capabilities:
   log: false
   witnesses: {counts: ready}
 quorums: {commit: 2f + 1}
-faulty: (n - 1) / 3
+faulty: if(faulty=0, (n - 1) / 3, faulty)
 strip: {question: quorum, nobody: none, asks: quorum}
 milestones:
   split: {marked: false}
@@ -55,5 +55,5 @@ principles:
   steps:
     split: "If the sender lies, nothing need be delivered: honest nodes only have to agree."
   counts:
-    echo: It takes so many echoes that, with at most f liars, no two values both get them.
-    ready: It takes 2f + 1 to deliver; f + 1 make a node send “ready” itself.
+    echo: It takes so many echoes that, with {liars}, no two values both get them.
+    ready: With {liars}, most of these are honest, and make all others ready too.

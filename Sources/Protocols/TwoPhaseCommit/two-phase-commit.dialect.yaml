@@ -62,3 +62,5 @@ principles:
   preparation: A prepared node has given up its right to abort by itself.
   decision: A commit takes a yes from everyone; a refusal or a missing vote means abort.
   blocking: "For all they know, it may have decided either way: two-phase commit blocks."
+  sendings:
+    inquiry: A node that still waits itself cannot tell, and gives no answer.

@@ -37,9 +37,9 @@ extension Story {
     lesson.earlier = facts.leaderships.filter { lead in
       lead.stretch.isEarlier && !begun.contains { $0.term == lead.term }
     }
-    lesson.suspicion = facts.detections.first {
-      $0.node == decision.node && $0.at <= decision.at && $0.evidence.isEmpty
-    }
+    let suspicions = facts.detections.filter { $0.node == decision.node && $0.at <= decision.at && $0.evidence.isEmpty }
+    let start = begun.first { $0.term == decision.term }?.start ?? .zero
+    lesson.suspicion = suspicions.last { $0.at <= start } ?? suspicions.first
     let asked = facts.requests.filter { $0.at < decision.at }
     if begun.count == 1, run.isWhole, Set(asked.map(\.text)).count > 1 { lesson.rivals = asked }
     return lesson

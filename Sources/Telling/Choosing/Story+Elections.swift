@@ -73,7 +73,11 @@ extension Story {
     }
     let remark = StandsCutOff(elections: before.reversed() + run, cut: division.cut)
     let last = remark.attempts.last
-    let at = remark.isInVain ? last?.lastStopped : last?.start
+    // Its last request may die after the node itself, which would then seem to stand while it is down.
+    let hasFallen = facts.outages.contains {
+      $0.node == node && last?.start ?? .never <= $0.stretch.from && $0.stretch.from <= last?.lastStopped ?? .zero
+    }
+    let at = remark.isInVain && !hasFallen ? last?.lastStopped : last?.start
     return Draft(remark, at: at ?? .zero, node: node, Weight.standsCutOff)
   }
 

@@ -126,7 +126,9 @@ extension Story {
         && facts.outages.contains { $0.node == outage.node && $0.isDown && $0.stretch.from == outage.stretch.to }
       let isTold = recovering.contains { $0.node == outage.node && $0.stretch.from == outage.stretch.to }
       if !outage.stretch.isOpen, !isCutShort, !isTold, let back = remark(onReturnFrom: outage) {
-        drafts.append(Draft(back, at: outage.stretch.to, node: outage.node, weight - Weight.lessForReturn))
+        // That is how a lock comes to have two holders.
+        let less = isOfLock && back is WakesOutlived ? 0 : Weight.lessForReturn
+        drafts.append(Draft(back, at: outage.stretch.to, node: outage.node, weight - less))
       }
     }
     let rest = facts.outages.filter { !told.contains($0) }

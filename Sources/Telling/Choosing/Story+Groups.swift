@@ -34,6 +34,17 @@ extension Story {
     }
     let hasCause = own.contains { $0 != nil }
     guard isGrave else { return earlierStalls }
+    // A count of those that stall as it begins would be read as one of all, and its longest stall as the longest.
+    let around = (facts.groupHistory?.stalls ?? []).filter {
+      $0.stretch.from < worst.at + worst.longest && worst.at < $0.stretch.to
+    }
+    let count = Set(around.map(\.group)).count
+    if worst.others > 0, worst.stalls.count > 1, facts.faults.count > 1, count >= worst.stalls.count + worst.others,
+      count <= worst.groups,
+      around.allSatisfy({ !$0.stretch.isOpen && !$0.stretch.isEarlier })
+    {
+      return GroupsStallInTurn(blow: worst, stalls: around)
+    }
     return GroupsStall(
       blow: worst, namesCause: !isProlonged, awaitsOtherFault: awaitsOther && hasCause, relapse: relapse(after: worst))
   }

@@ -103,6 +103,7 @@ extension RequestsServed {
       refused: Count("refused requests", facts.refusedRequests),
       unanswered: Count("unanswered requests", facts.requests.count { $0.answered == nil }),
       stale: Count("stale reads", facts.staleReads.count),
-      unheard: facts.unheardRequests.filter { $0.wait?.givenUp != nil })
+      unheard: facts.unheardRequests.filter { $0.wait?.givenUp != nil },
+      areRefusalsSure: !facts.requests.contains { !$0.succeeded && $0.answered != nil && $0.wait?.hasFailed == false })
   }
 }

@@ -84,6 +84,7 @@ extension Story {
   func plainElection() -> (any Headline)? {
     let won = facts.elections.filter(\.isWon)
     guard let first = won.first, case .won(let winner, let at) = first.outcome else { return nil }
+    if won.count == 1, isVoid(first.term) { return nil }
     // What it was for has befallen a node that is left out.
     if facts.outagesLeftOut > 0, won.count > 1, let last = won.last { return NewLeader(election: last) }
     if facts.elections.count == 1 { return onlyElection(first, wonBy: winner, at: at) }
@@ -100,6 +101,12 @@ extension Story {
     // The others have stood meanwhile, with numbers of their own.
     if won.count == 1, !run.isWhole, facts.elections.allSatisfy({ $0.start < at }) { return NewLeader(election: first) }
     return ElectionsCounted(run: run, elections: Count("elections", facts.elections.count))
+  }
+
+  /// Whether one of several leaders is deposed in the instant in which it wins that term, as when it wakes: it has led nobody.
+  func isVoid(_ term: Term) -> Bool {
+    facts.leaderships.count > 1
+      && facts.leaderships.contains { $0.term == term && $0.isDeposed && $0.stretch.length == .zero }
   }
 
   private func onlyElection(_ election: Election, wonBy winner: NodeID, at won: Instant) -> any Headline {

@@ -38,6 +38,14 @@ extension Story {
     {
       return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
     }
+    // Leaders that have no quorum may part a long standstill into gaps, of which none says how long that is.
+    if let gap, let weakness = facts.anyWeakness,
+      weakness.stretches.contains(where: { long in
+        long.length * 2 > gap.length * 3 && gaps.count { long.covers($0.from) && long.covers($0.to) } > 1
+      })
+    {
+      return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
+    }
     // Two at once are what any cut brings; three are the rarer lesson.
     if leads.allSatisfy({ $0.leaders.count < 3 }), let cost = costOfSeveralIncidents(gaps) { return cost }
     if let shared, shared.stretch.length > gap?.length ?? .zero {
@@ -171,9 +179,11 @@ extension Story {
     let overlap = facts.overlaps.first {
       $0.stretch.from == leadership.stretch.from && $0.leaders.contains(leadership.node)
     }
-    let outage = facts.outages.first {
+    // A window does not say what a node had led before it.
+    let fall = (facts.earlierOutages + facts.outages).first {
       $0.node == leadership.node && $0.stretch.to == leadership.stretch.from && $0.ledTerm == leadership.term
     }
+    let outage = facts.outages.first { $0.node == fall?.node && $0.stretch.to == fall?.stretch.to }
     return TakesOffice(leadership: leadership, overlap: overlap, outage: outage, step: step(beginning: leadership))
   }
 }

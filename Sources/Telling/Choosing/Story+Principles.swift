@@ -20,16 +20,17 @@ extension Story {
     return remarks.map { remark in
       // Where a rule is broken, something that the principles take for granted is not so.
       guard areInForce, facts.violations.isEmpty || remark.sentence.moment == .breach else { return nil }
-      return occasion(of: remark.sentence).flatMap { stated[$0] }
+      return occasion(of: remark.sentence).flatMap { stated[$0] }.map {
+        Wording.principle($0, liars: facts.toleratedLiars)
+      }
     }
   }
 
   /// Whether there are no more liars than the protocol is made for.
   private var toleratesLiars: Bool {
     if facts.liars.isEmpty { return true }
-    guard let faulty = facts.dialect.faulty else { return facts.dialect.capabilities.has(.accusation) }
-    let most = try? faulty.number(nodes: facts.nodes.count, settings: facts.header.settings.map { ($0.key, $0.value) })
-    return facts.liars.count <= most ?? 0
+    guard facts.dialect.faulty != nil else { return facts.dialect.capabilities.has(.accusation) }
+    return facts.liars.count <= facts.toleratedLiars ?? 0
   }
 
   private func occasion(of remark: any Remark) -> Occasion? {

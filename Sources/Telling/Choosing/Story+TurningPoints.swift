@@ -38,6 +38,7 @@ extension Story {
     case is Healed, is HealTogether:
       let isSeen = facts.cuts.contains { $0.stretch.to == draft.at && !$0.stretch.isEarlier }
       return isSeen && facts.shown != nil ? nil : RemarkHeads(remark: draft.sentence)
+    case let wins as Wins where isVoid(wins.victory.term): return nil
     case let lost as MessageLost where [.down, .partition].contains(lost.loss.cause): return nil
     case let down as GoesDown:
       let all = facts.outages.filter { $0.stretch.from == draft.at }

@@ -164,6 +164,12 @@ package struct QuorumTelling {
       .map { "began before \($0 + 1) ended" }
   }
 
+  /// "answered again: row 10", of a read or a write whose request has arrived twice: its client takes one of the answers at most.
+  package func repetition(ofRow row: Int) -> String? {
+    guard let request = rows[row].access?.request else { return nil }
+    return rows[(row + 1)...].firstIndex { $0.access?.request == request }.map { "answered again: row \($0 + 1)" }
+  }
+
   private func row(_ quorum: Quorum) -> QuorumRow { QuorumRow(quorum: quorum, nodes: nodes) }
 
   package func label(of quorum: Quorum) -> String { row(quorum).label(in: words) }
@@ -177,7 +183,8 @@ package struct QuorumTelling {
 
   package func fold(of range: Range<Int>) -> String {
     let quorums = rows[range].reduce(0) { $0 + $1.count }
-    return "rows \(range.lowerBound + 1) to \(range.upperBound): \(quorums) more quorums"
+    let together = quorums > range.count ? ", some in one row" : ""
+    return "rows \(range.lowerBound + 1) to \(range.upperBound): \(quorums) more quorums\(together)"
   }
 
   /// Whether all that there is to show is a count that goes on.
@@ -203,7 +210,9 @@ package struct QuorumTelling {
   private var total: String { Wording.count(rows.reduce(0) { $0 + $1.count }, "quorum") }
 
   package var subtitle: String {
-    rows.count == 1 && rows[0].count == 1 ? summary : "\(summary) \(Wording.capitalised(total)), in order of time."
+    if rows.count == 1, rows[0].count == 1 { return summary }
+    let table = rows.contains { $0.count > 1 } ? " in \(Wording.count(rows.count, "row"))" : ""
+    return "\(summary) \(Wording.capitalised(total))\(table), in order of time."
   }
 
   package var remarks: [Prose] { notes.map { words.opened($0.told(in: words)) } }

@@ -167,7 +167,12 @@ extension RunFacts {
   /// A no to one attempt says nothing of the next, nor of those before it: one of them may take effect.
   private func fate(of request: ClientRequest, _ words: Wording) -> String {
     guard let answer = request.answered else { return words.never("answered") }
-    if request.succeeded { return "done at \(words.instant(answer.at))" }
+    if request.succeeded {
+      let done = "done at \(words.instant(answer.at))"
+      guard request.hasCrossedNetwork, request.attempts.contains(where: { $0.at > answer.at }) else { return done }
+      return done
+        + (request.confirmed.map { "; its client knows at \(words.instant($0))" } ?? "; its client is not told")
+    }
     guard request.isRefused else { return "the last time \(words.never("answered"))" }
     let no = request.foundNodeDown ? "found \(words.name(answer.node)) down" : Wording.refused(isImported: isImported)
     return "\(request.attempts.count > 1 ? "the last time " : "")\(no) at \(words.instant(answer.at))"

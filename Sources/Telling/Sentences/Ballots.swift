@@ -94,10 +94,12 @@ struct Proposes: RemarkOnMessage {
   /// Why it is not what the proposer was asked for.
   private func ending(_ value: LabelID, _ words: Wording) -> String {
     guard let own = proposal.own, own != value else { return "." }
-    if let reporter = proposal.reporter {
+    if !proposal.reporters.isEmpty {
+      let holders = (proposal.earlier == nil ? [] : [proposal.node]) + proposal.reporters.sorted()
       let who =
-        proposal.earlier == nil
-        ? "\(words.name(reporter)) has" : "\(words.name(proposal.node)) and \(words.name(reporter)) have"
+        holders.count == 1
+        ? "\(words.list(holders)) has"
+        : words.isNamed(holders) ? "\(words.list(holders)) have" : "\(Wording.word(holders.count)) of its quorum have"
       return ", not \(words.value(own)): \(who) accepted \(words.value(value))."
     }
     let why = proposal.earlier.map { ": it had accepted \(words.value(value)) itself\(words.era("in", $0))" } ?? ""
@@ -196,7 +198,7 @@ struct SeveralDecided: Headline {
 
 extension Proposal {
   /// Who has reported the value to a proposer that had not accepted it itself.
-  fileprivate var informant: NodeID? { earlier == nil ? reporter : nil }
+  fileprivate var informant: NodeID? { earlier == nil ? reporters.first : nil }
 }
 
 /// "A decides x; E, asked for y, adopts x from B’s promise."
@@ -221,7 +223,7 @@ struct DecidesAnotherValue: Headline {
   let proposal: Proposal
 
   func wordings(in words: Wording) -> [String] {
-    guard let own = proposal.own, proposal.reporter != nil, own != decision.value else { return [] }
+    guard let own = proposal.own, !proposal.reporters.isEmpty, own != decision.value else { return [] }
     let asked = "\(words.name(decision.node)) is asked for \(words.value(own))"
     let why = proposal.informant.map { "from \(words.possessive($0)) \(words.answer.one)" } ?? "which it had accepted"
     return ["\(asked), but \(words.decide.one) \(words.value(decision.value)), \(why)"]
@@ -236,7 +238,7 @@ struct BallotsDecide: Headline {
   let isDuel: Bool
   let decision: Decision?
   let adversary: Adversary?
-  /// The first, by the node that decides.
+  /// By the node that decides: the last before its ballot, or else the first.
   var suspicion: Detection?
   /// Requests for several values, where there was no duel all the same.
   var rivals: [ClientRequest] = []

@@ -212,13 +212,23 @@ struct HealEndsLead: Remark {
     let name = words.name(awakening.old.node)
     let why = awakening.learnsTerm ? "learns of a newer \(words.era.one), and " : ""
     let who = awakening.refusal.map { "\(words.name($0.source)) refuses \(name), which" } ?? name
+    let (cut, end) = (awakening.cut, awakening.old.stretch)
+    let since = Stretch(cut.stretch.finish, end.finish)
     let news =
       awakening.isByMinority
-      ? " A higher \(words.era.one) from behind the cut deposes \(name)" : " \(who) \(why)steps down"
-    guard let next = awakening.next else { return say("", words.healed(awakening.cut), news + ".") }
+      ? "a higher \(words.era.one) from behind the cut deposes \(name)" : "\(who) \(why)steps down"
+    // The remark stands where the lead ends, which may be long after the heal.
+    let delay = Wording.capitalised(Wording.delay(since))
+    let (heal, rest) =
+      since.length == .zero
+      ? (words.healed(cut), awakening.isByMinority ? Wording.capitalised(news) : news)
+      : words.cuts(outlasting: cut).isEmpty
+        ? ("\(delay) after \(words.heal(of: cut, before: end.to)),", news)
+        : (words.healed(cut), "\(delay) later \(news)")
+    guard let next = awakening.next else { return say("", heal, " \(rest).") }
     let leads = next.node == awakening.old.node ? "it" : words.name(next.node)
     return say(
-      "", words.healed(awakening.cut), news + "; then ", "\(leads) \(words.lead.one)\(words.era("", next.term))", ".")
+      "", heal, " \(rest); then ", "\(leads) \(words.lead.one)\(words.era("", next.term))", ".")
   }
 }
 

@@ -161,8 +161,9 @@ struct VotesSplit: Remark {
       let parts = groups.enumerated().map { place, group in
         let who = words.list(group.value.map { rivals[$0].node })
         let isOne = group.value.count == 1
-        let count = place == 0 ? words.votes(group.key) : Wording.word(group.key)
-        return "\(who)\(place == 0 ? isOne ? " counts" : " count" : "") \(count)\(isOne ? "" : " each")"
+        let count = place == 0 ? words.votes(group.key) : group.key == 0 ? "none" : Wording.word(group.key)
+        return
+          "\(who)\(place == 0 ? isOne ? " counts" : " count" : "") \(count)\(isOne || group.key == 0 ? "" : " each")"
       }
       opening = parts.joined(separator: ", ") + "."
     }

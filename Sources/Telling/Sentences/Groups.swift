@@ -14,14 +14,7 @@ struct GroupsStall: Headline, Remark {
   private func subject(_ words: Wording) -> String {
     let (count, noun) = (blow.stalls.count, words.dialect.words[.group])
     if count == 1 { return "\(noun.one) \(words.text(blow.stalls[0].group, limit: 24))" }
-    return blow.others > 0 ? "\(Wording.word(count)) more \(noun.many)" : subject(words, count: count)
-  }
-
-  private func subject(_ words: Wording, count: Int) -> String {
-    let noun = words.dialect.words[.group]
-    return count == blow.groups
-      ? "\(count == 2 ? "both" : "all \(Wording.word(count))") \(noun.many)"
-      : "\(Wording.share(count, of: blow.groups)) \(noun.many)"
+    return blow.others > 0 ? "\(Wording.word(count)) more \(noun.many)" : words.share(of: blow, count: count)
   }
 
   func wordings(in words: Wording) -> [String] {
@@ -37,7 +30,7 @@ struct GroupsStall: Headline, Remark {
       ?? blow.disk.map { words.told($0) + ": " }
     let plain =
       blow.others > 0 && blow.stalls.count > 1
-      ? "\(subject(words, count: blow.stalls.count + blow.others)) stall, \(Wording.word(blow.stalls.count)) of them\(length)"
+      ? "\(words.share(of: blow, count: blow.stalls.count + blow.others)) stall, \(Wording.word(blow.stalls.count)) of them\(length)"
       : "\(subject(words)) cannot \(words.commit.many)\(length)"
     let opening = awaitsOtherFault ? "Several faults: " : cause
     let again = relapse.map {
@@ -55,6 +48,30 @@ struct GroupsStall: Headline, Remark {
     let which = (2...4).contains(names.count) && names.count < blow.groups ? ": \(Wording.join(names))" : ""
     let all = blow.others == 0 ? "" : "; that makes \(Wording.share(names.count + blow.others, of: blow.groups))"
     return say("", Wording.capitalised("\(subject(words)) cannot \(words.commit.many)"), "\(which)\(all).")
+  }
+}
+
+/// "Several faults: all four ranges stall, for up to 1.17 s."
+struct GroupsStallInTurn: Headline {
+  /// The blow that costs most.
+  let blow: Blow
+  /// All that overlap with its own, and those; none is open.
+  let stalls: [Stall]
+
+  func wordings(in words: Wording) -> [String] {
+    let who = words.share(of: blow, count: Set(stalls.map(\.group)).count)
+    let all = "\(who) stall, for up to \(stalls.map(\.stretch.length).max() ?? .zero)"
+    return ["Several faults: \(all)", Wording.capitalised(all)]
+  }
+}
+
+extension Wording {
+  /// "three of nine ranges", "both ranges".
+  fileprivate func share(of blow: Blow, count: Int) -> String {
+    let noun = dialect.words[.group]
+    return count == blow.groups
+      ? "\(count == 2 ? "both" : "all \(Self.word(count))") \(noun.many)"
+      : "\(Self.share(count, of: blow.groups)) \(noun.many)"
   }
 }
 

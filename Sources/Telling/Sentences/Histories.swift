@@ -119,13 +119,16 @@ struct RequestsServed: Headline {
   let stale: Count
   /// Those that reach no node, and have no answer either.
   let unheard: [ClientRequest]
+  /// Whether no attempt of a refused one can have taken effect, as far as its client knows.
+  let areRefusalsSure: Bool
 
   var phrase: String {
     let refusals = refused.number == 0 ? "none" : Wording.word(refused.number)
     let reads = stale.number == 0 ? "no stale read" : Wording.count(stale.number, "stale read")
     let silences = unanswered.number + unheard.count
     let open = silences == 0 ? "" : " \(Wording.word(silences)) unanswered,"
-    return "\(Wording.count(done.number, "request")) done, \(refusals) refused,\(open) \(reads)"
+    return
+      "\(Wording.count(done.number, "request")) done, \(refusals) \(areRefusalsSure ? "refused" : "unconfirmed"),\(open) \(reads)"
   }
 
   func wordings(in words: Wording) -> [String] { [Wording.capitalised(phrase)] }

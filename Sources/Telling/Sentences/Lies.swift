@@ -287,3 +287,11 @@ struct NobodySuspected: Headline {
     return ["No node is suspected \(words.byTheEnd)\(despite)"]
   }
 }
+
+extension Wording {
+  /// With "at most two liars" for `{liars}`.
+  static func principle(_ words: String, liars: Int?) -> String {
+    words.replacing(
+      "{liars}", with: liars.map { $0 > 0 ? "at most \(count($0, "liar"))" : "no liar" } ?? "at most f liars")
+  }
+}

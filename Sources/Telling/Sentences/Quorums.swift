@@ -217,7 +217,8 @@ struct CountedInQuorums: Remark {
       )
     }
     if kinds.isSubset(of: [.read, .write]) {
-      return Prose("Counted are nodes on whose answers the client got its own. Only a read and a write have to meet.")
+      return Prose(
+        "Counted are those whom a node had heard when it answered the client. Only a read and a write have to meet.")
     }
     if kinds.contains(.round) {
       let voters = Set(quorums.map(\.voters)).count == 1 ? quorums[0].voters.first : nil

@@ -117,12 +117,12 @@ struct ExchangeFalsified: Remark {
   }
 }
 
-/// "**Two more exchanges** are not drawn."
+/// "**Two more comparisons of trees** are not drawn." An exchange whose first message is lost compares nothing.
 struct OtherComparisons: Remark {
   let others: Count
 
   func told(in words: Wording) -> Prose {
-    let which = Wording.capitalised(Wording.count(others.number, "more exchange"))
+    let which = Wording.capitalised(Wording.count(others.number, "more comparison")) + " of trees"
     return say("", which, " \(others.number == 1 ? "is" : "are") not drawn.")
   }
 }

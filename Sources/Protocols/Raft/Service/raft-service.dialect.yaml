@@ -17,7 +17,7 @@ milestones:
   read-refused: {word: no read, tells: headline}
   snapshot-installed: {word: installed, tells: headline}
   witness-refuses: {word: refuses, tells: headline}
-  read-leased: {word: leased, tells: headline}
+  read-leased: {word: lease read, tells: headline}
   read-confirmed: {word: confirmed, tells: headline}
   session-expired: expired
   snapshot-taken: snapshot
