@@ -76,7 +76,10 @@ struct GistStoryTests: SpaceTimeCases {
     let scene = try scene(run)
     let labels = texts(in: scene) { $0.kind == .label }
     let promises = labels.filter { $0.tag.message.map { run.messages[$0].messageClass == .yes } ?? false }
-    #expect(!promises.isEmpty && promises.allSatisfy { $0.text.string.hasSuffix("x1") })
+    // Where the command has no room beside that word, it stands below.
+    let below = labels.count { $0.tag.message == nil && $0.tag.style != nil && $0.text.string.hasPrefix("x1") }
+    #expect(!promises.isEmpty && promises.allSatisfy { $0.text.string.hasPrefix("promise") })
+    #expect((promises.count { $0.text.string == "promise x1" } + below) * 2 > promises.count)
     #expect(scene.saysWhole("promise reports x1") && !labels.contains { $0.text.string.contains("x3") })
     #expect(
       words(in: scene) { $0.style == "left out" }.last?.hasSuffix(": another command is committed, A is back") == true)

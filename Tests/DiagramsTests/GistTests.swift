@@ -177,6 +177,6 @@ struct GistTests: SpaceTimeCases {
       words(in: scene) { $0.kind == .note }.first { $0.hasPrefix("enlarged") } ?? ""
     }
     #expect(caption(try scene(run)).contains("key messages only"))
-    #expect(caption(try scene(run) { $0.gist = false }).contains("what waits for a paused node"))
+    #expect(caption(try scene(run) { $0.gist = false }).contains("what reaches a paused node later"))
   }
 }

@@ -52,7 +52,11 @@ struct StageRibbonTests: SpaceTimeCases {
     #expect(part.lintFailures == [])
   }
 
-  @Test func `a ribbon reaches from the message that begins its stage to the decision`() throws {
+  @Test func `a ribbon or a band reaches from the message that begins its stage to the decision`() throws {
+    func ribbons(in scene: Scene, of node: String) -> [Rect] {
+      self.ribbons(in: scene, of: node)
+        + boxes(in: scene) { $0.kind == .panel && $0.style == "stage" && $0.node == node }
+    }
     for (run, scene, call) in try pictures(of: "three-phase-commit") {
       func along(_ point: Point) -> Double { runsDown(scene) ? point.y : point.x }
       for mark in scene.truth.marks {

@@ -108,8 +108,8 @@ struct CompactRun {
       arrows = effective(in: story, isTangled: isTangled)
     }
     if isPlain { arrows.removeAll { $0.fate == .lost(.down) } }
-    let isThicket = walled == nil && arrows.count { $0.fate == .lost(.partition) } > Self.mostStopped
-    if hasUpkeep, isThicket || !(time?.folds.isEmpty ?? true) { thinStoppedRounds(to: isThicket ? 150 : 20) }
+    let hasManyStopped = walled == nil && arrows.count { $0.fate == .lost(.partition) } > Self.mostStopped
+    if hasUpkeep, hasManyStopped || !(time?.folds.isEmpty ?? true) { thinStoppedRounds(to: hasManyStopped ? 150 : 20) }
     untraced = before - arrows.count
     guard isCrowded(1) else { return }
     for place in Self.sieves.indices.dropFirst() where isCrowded(place) { sift(with: place) }

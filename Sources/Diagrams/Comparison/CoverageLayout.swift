@@ -90,7 +90,7 @@ struct CoverageLayout {
     for (index, curve) in curves.enumerated() { draw(curve, pen(index), axis, top: top, bottom: bottom) }
     axis.drawTears(from: top - 10, to: bottom, on: &canvas)
     for name in names { draw(name, axis, top: top, bottom: bottom) }
-    sheet.drawTicks(axis, at: bottom, on: &canvas)
+    canvas.drawAxis(axis.ticks, unit: axis.unit, along: axis.pieces, y: bottom, limit: page.right + 10)
     y = page.drawLegend(legend, from: bottom + 34, on: &canvas)
     y = NumbersTable(sheet).draw(from: y + 12, on: &canvas)
     y = page.drawSmallPrint(key, from: y + 6, on: &canvas)

@@ -181,6 +181,7 @@ struct QuorumTable {
     }
     if words.isStale(row: row) { say("and is stale", .semibold, canvas.theme.fail) }
     if let concurrency = words.concurrency(ofRow: row) { say(concurrency, .regular, canvas.theme.muted) }
+    if let repetition = words.repetition(ofRow: row) { say(repetition, .regular, canvas.theme.muted) }
     return last.y
   }
 

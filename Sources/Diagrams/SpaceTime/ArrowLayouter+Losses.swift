@@ -171,13 +171,15 @@ extension ArrowLayouter {
     let wall = layout.arrow.fate == .lost(.partition) ? nil : wallAhead(of: layout.flight)
     // With its arms, and on a ribbon it would speak of the node.
     let clearance = ribbon + (layout.arrow.fate == .lost(.partition) ? 4.5 : 7)
-    func isAtPill(_ point: Point) -> Bool { pills.contains { $0.rect?.inset(by: -7).touches(around(point)) ?? false } }
+    // On the arrow of a client it would say that the request is lost.
+    let signs = pills.compactMap(\.rect) + marks.filter { $0.outside != nil }.map(\.rect)
+    func isAtSign(_ point: Point) -> Bool { signs.contains { $0.inset(by: -7).touches(around(point)) } }
     var best = (score: -Double.infinity, fraction: nearest(to: max(least, 0.5), layout.arrow, layout.flight))
     for step in 0...28 {
       let fraction = max(begin, least + (most - least) / 28 * Double(step))
       let point = layout.flight.point(at: fraction)
       let lane = axes.positions.map { abs($0 - axes.across(point)) }.min() ?? 0
-      guard lane > clearance || abs(end - start) < 4 * clearance, !isAtPill(point) else { continue }
+      guard lane > clearance || abs(end - start) < 4 * clearance, !isAtSign(point) else { continue }
       let message = near.map { $0.distance(to: point) }.min() ?? 40
       // Words such as "yes to A" want their room on the part that is seen.
       let room = min(0, layout.flight.length * fraction - wordRoom(layout.arrow)) / 2
@@ -194,7 +196,7 @@ extension ArrowLayouter {
     layout.cross = (layout.visible.end, 5.5)
     // Its way ends at the wall.
     if wall != nil { return }
-    if let aside = stepAside(layout, from: near), !isAtPill(aside) {
+    if let aside = stepAside(layout, from: near), !isAtSign(aside) {
       layout.visible = Segment(layout.visible.start, aside)
       layout.cross = (aside, 5.5)
       return

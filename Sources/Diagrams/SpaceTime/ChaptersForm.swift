@@ -82,6 +82,8 @@ struct ChaptersForm {
       var style = plot.overview.style(ribbon: Metrics.rightZoomRibbon, labels: .all, hasBars: false, below: top)
       (style.isOverview, style.terms, style.axisName) = (false, plot.zoom.terms, index == 0 ? nil : "second plot")
       (style.witness, style.backdrop) = (plot.zoom.witness, plot.zoom.backdrop)
+      style.oddValue = whole.facts.liars.isEmpty ? panels.last?.rivals.first?.arrow.detail : nil
+      style.setsOffCrashes = whole.hasCrossesLikeCrashes(among: plots.flatMap(\.zoom.arrows))
       // In a gist, an answer without its request would be a riddle.
       if overview.story.showsGist, !plot.zoom.part.localEvents.contains(where: { $0.event.kind == .request }) {
         style.hasClients = false

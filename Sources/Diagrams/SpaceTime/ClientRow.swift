@@ -139,7 +139,8 @@ struct ClientRow {
   private func words(for failure: Failure) -> String {
     guard failure.count == 1 else {
       // Under the longest line the sum would be taken for that of this one.
-      return "\(failure.count.formattedWithSeparators) requests unconfirmed\(failure.isJoined ? " in all" : "")"
+      let scope = failure.count == failures.reduce(0) { $0 + $1.count } ? " in all" : " around here"
+      return "\(failure.count.formattedWithSeparators) requests unconfirmed\(failure.isJoined ? scope : "")"
     }
     let request = failure.first
     let text = run.text(request.text, limit: 28)

@@ -34,13 +34,14 @@ struct Discs {
     callouts.enumerated().map { Disc(first: $0 + 1, last: $0 + 1, at: $1.at, node: $1.node, tellsLoss: $1.tellsLoss) }
   }
 
-  /// A remark on what a gist tears out of its enlargement, or on a node without a lane there, stands in the overview.
+  /// A remark on what a gist tears out of its enlargement, on a node without a lane there, or on a loss without a cross there, stands in the overview.
   init(_ callouts: [Callout], enlarged zooms: [ZoomPanel]) {
     inside = zooms.map { _ in [] }
     for disc in Self.each(of: callouts) {
       let place = zooms.firstIndex { zoom in
         zoom.shown.from <= disc.at && disc.at <= zoom.shown.to && disc.node.map(zoom.frame.order.contains) != false
           && !(zoom.part.showsKeyMessages && zoom.frame.time.isFolded(disc.at))
+          && (!disc.tellsLoss || zoom.arrows.contains { $0.isLost && $0.end == disc.at })
       }
       if let place { inside[place].append(disc) } else { above.append(disc) }
     }

@@ -92,8 +92,8 @@ extension DrawnRun {
     return story
   }
 
-  /// Beside a witness, the stages of the others are narrow bands: its lines have to pass them.
-  func hasRibbon(_ stage: Stage) -> Bool { witness ?? stage.node == stage.node }
+  /// Beside a witness or a hub, the stages of the others are narrow bands: its lines have to pass them.
+  func hasRibbon(_ stage: Stage) -> Bool { witness ?? hub ?? stage.node == stage.node }
 
   /// Whether it is a gist, or follows a witness or a hub: its story is then of a few broadcasts and what comes back, so that several orders and scales are tried for it.
   var isDistilled: Bool { showsGist || witness != nil || hub != nil }

@@ -57,6 +57,8 @@ struct LabelPlacer {
     var sides = (before: 0.0, behind: 3.0)
     /// Whether its words say what its receiver has counted, and so belong near its head.
     var isOfReceiver = false
+    /// Whether its words say for whom it was, which is not true of the line that hides it.
+    var namesTarget = false
     /// What stands below its words where these do not end in it: "to all", "4 of 7". A place with room for that is better.
     var secondLine: String?
 
@@ -331,7 +333,7 @@ struct LabelPlacer {
       if distance <= own + 0.1 {
         cost = max(cost, line.kind == request.kind && line.fan != request.fan ? Self.misleading : 30)
       } else if distance < own + 3 {
-        cost = max(cost, 8)
+        cost = max(cost, request.namesTarget && line.kind == request.kind ? Self.misleading : 8)
       }
     }
     return cost

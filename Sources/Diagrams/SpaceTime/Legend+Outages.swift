@@ -22,7 +22,8 @@ extension Legend {
       if outages.isEmpty || !isInferred && isSaid { continue }
       // What was so already has no beginning on the page.
       let begins = panels.contains { panel in outages.contains { $0.from > panel.story.from } }
-      entries.append(downEntry(isInferred: isInferred, begins: begins, comesBack: comesBack, theme))
+      let isSolid = !isInferred && panels.contains(where: \.style.setsOffCrashes)
+      entries.append(downEntry(isInferred: isInferred, begins: begins, isSolid: isSolid, comesBack: comesBack, theme))
     }
     let stops = lanes.flatMap(\.stretches).filter { $0.condition == .stopped }
     for isInferred in [false, true] where stops.contains(where: { ($0.provenance != .logged) == isInferred }) {
@@ -54,7 +55,7 @@ extension Legend {
   }
 
   private static func downEntry(
-    isInferred: Bool, begins: Bool, comesBack: Bool, _ theme: Theme
+    isInferred: Bool, begins: Bool, isSolid: Bool, comesBack: Bool, _ theme: Theme
   ) -> Page.LegendEntry {
     let until = comesBack ? " until it restarts" : ""
     let words = isInferred ? "silent\(until): down, inferred" : "down\(until)"
@@ -66,7 +67,11 @@ extension Legend {
           roundCaps: true, Tag(.legend), in: .mark)
       }
       let centre = Point(point.x + 5, point.y)
-      if begins { cross(at: centre, radius: isInferred ? 3.2 : 5, width: isInferred ? 1.6 : 2.2, theme, &canvas) }
+      if begins, isSolid {
+        canvas.drawSolidCrash(at: centre + Point(2, 0), paper: theme.paper, Tag(.legend, style: "crash"))
+      } else if begins {
+        cross(at: centre, radius: isInferred ? 3.2 : 5, width: isInferred ? 1.6 : 2.2, theme, &canvas)
+      }
       if begins, isInferred {
         canvas.stroke(
           .circle(centre, radius: 6.5), theme.fail, width: 1.2, dash: [2.4, 1.9], Tag(.legend, style: "inferred"),

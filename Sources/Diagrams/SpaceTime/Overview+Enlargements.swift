@@ -13,7 +13,8 @@ extension Overview {
       return ZoomPanel(window, of: story, order: order, start: time.start, width: options.width)
     }
     let part = story.part(from: window.from, to: window.to)
-    let whole = part.arrows.filter { window.contains($0.start) && window.contains($0.end) }
+    // Of the two tales of a liar neither is missing, though it waits at a paused node.
+    let whole = part.arrows.filter { window.contains($0.start) && window.contains($0.isTelling ? $0.landing : $0.end) }
     let chains = CausalChains(in: part)
     // Only a wide one has room to say who is left out.
     let maySpareLanes = options.nodes.isEmpty && options.width - time.start > ZoomPanel.widestCaption

@@ -100,6 +100,12 @@ extension Panel {
     tallies[arrow.message] ?? (completesQuorum(arrow) ? quorum(completedBy: arrow) : nil)
   }
 
+  /// The bare value that an answer in the story of a gist carries: where that has no room beside its name, it stands below. Nil for other messages.
+  func report(of arrow: Arrow) -> String? {
+    let isInGist = story.showsGist && axes.orientation == .down && arrow.isAnswer
+    return isInGist && !arrow.detail.isEmpty && cargo(of: arrow) == arrow.detail ? arrow.detail : nil
+  }
+
   /// Its tally, or "to all" where it stands for more lines than are drawn; of a witness the subtitle says that.
   func secondLine(of arrow: Arrow) -> String? {
     tally(of: arrow) ?? (story.witness == nil && standsForBroadcast(arrow) ? "to all" : nil)
@@ -114,6 +120,13 @@ extension Panel {
     var addressed = Set(said.filter { $0.text.string.hasSuffix(" to all") }.map(\.arrow.departure))
     for (arrow, first) in said where !first.string.contains(": ") {
       let tally = tally(of: arrow)
+      if let report = report(of: arrow), first.string == arrow.short,
+        let text = placer.place(report + (tally.map { ": \($0)" } ?? ""), asSecondLineOf: first, on: canvas)
+      {
+        let style = tally == nil ? "report" : "tally of \(arrow.messageClass.word)"
+        canvas.add(.text(legible(text, canvas.theme)), Tag(.label, style: style), in: .text)
+        continue
+      }
       let hasNews = !rounds.contains(arrow.departure) && !wordsWithCommit(of: arrow).isEmpty
       let news = hasNews && tally == nil ? newCommit(in: arrow).map(words(ofCommit:)) : nil
       let isAddressed = addressed.contains(arrow.departure) || axes.orientation == .right

@@ -41,7 +41,7 @@ extension Panel {
     let leftOut = ["\(hidden.to - hidden.from) left out", "\(hidden.to - hidden.from)"]
     let commands = story.commands { story.isInLull($0) && fold.from < $0 && $0 < fold.to }
     if commands > 0 { return ["\(Wording.count(commands, "command")) committed in \(length)"] + leftOut }
-    let rounds = arrows.filter { $0.messageClass == .append && $0.start > fold.from }
+    let rounds = arrows.filter { $0.messageClass == .append && $0.start >= fold.from }
     if !rounds.isEmpty {
       let count = Set(rounds.map { [$0.start.microseconds, Int64($0.source.index)] }).count
       let kind = Set(rounds.map(\.kindWord)).count == 1 ? rounds[0].kindWord + " " : ""

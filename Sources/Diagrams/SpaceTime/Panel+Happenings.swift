@@ -47,9 +47,10 @@ extension Panel {
     return words.first(where: fits) ?? (namesTermsInRibbons ? term : story.dialect.ribbon(role))
   }
 
-  /// Among decisive messages the room beside a victory belongs to its vote, and between incidents to those.
+  /// Among decisive messages the room beside a victory belongs to its vote, between incidents to those, and above an enlargement to the numbers of remarks.
   var ribbonsSayWhoLeads: Bool {
-    (decisive != nil || style.isOverview && story.showsGist && story.showsIncidents) && story.facts.needsLeader
+    (decisive != nil || style.isOverview && story.showsGist && (story.showsIncidents || style.labels == .none))
+      && story.facts.needsLeader
       && story.dialect.capabilities.hasVotes
   }
 
@@ -212,7 +213,7 @@ extension Panel {
         lanes[node]?.stretches.first?.condition == .paused ? ("paused", theme.ink) : ("down", theme.fail)
       return Happening(
         at: story.from, node: name, rect: Rect(center: place, width: 18, height: 4),
-        words: name.count <= 8 ? ["\(Wording.called(name)) is \(state)", state] : [state], color: color,
+        words: Self.words("is \(state)", of: name), color: color,
         standsAbove: true)
     }
   }
@@ -296,79 +297,6 @@ extension Panel {
     return arrow.target == lost.node && arrow.end == lost.at
   }
 
-  /// The words of a mark; in a gist "try 2: x+=1" before those of a request that a client makes more than once.
-  func words(of mark: MarkLayout) -> [String] {
-    guard let first = mark.words.first, !stageSays(mark) else { return [] }
-    if let defeat = words(ofDefeat: mark, saying: first) { return defeat }
-    if isStale(mark) { return words(ofAnswer: mark, saying: "\(first), stale") + ["\(first): stale"] + mark.words }
-    if let wait = longWait(before: mark) { return ["\(first), waited \(wait)", "\(first), waited"] + mark.words }
-    guard story.showsGist else { return words(ofAnswer: mark, saying: first) + mark.words }
-    // Between the close lanes of a story one word is better than none.
-    let isLong = axes.orientation == .down && first.contains(" ")
-    func isTold(_ other: MarkLayout) -> Bool {
-      other.kind == .commit && story.caption.callouts.contains { $0.at == other.at }
-    }
-    switch mark.kind {
-    case .request:
-      let attempt = story.facts.retriedRequests.lazy.compactMap { request in
-        request.attempts.firstIndex { $0.at == mark.at && $0.node == mark.node }
-      }.first
-      return (attempt.map { ["try \($0 + 1): \(first)", "try \($0 + 1)"] } ?? []) + mark.words
-        + (isLong ? [String(first.prefix { $0 != " " })] : [])
-    case .response(succeeded: false) where style.labels == .none: return ["refused"]
-    case .response(succeeded: false) where isLabelledGist:
-      let isEvident = first.hasPrefix("no, ") || story.facts.transaction == nil && !story.facts.decided.isEmpty
-      return isEvident ? [first] : ["refused: \(first)", "refused"]
-    case .response(succeeded: true) where isLong: return mark.words + ["ok"]
-    // A remark in the margin says it, of this one or of one like it.
-    case .commit where !style.quotesNotes && marks.contains(where: isTold): return []
-    // The bare value would stand beside that of the answer to the client.
-    case .decision where first.contains(" ") && marks.contains { $0.outside != nil && $0.at == mark.at }: return [first]
-    default: return mark.words
-    }
-  }
-
-  func isRead(answeredAt instant: Instant) -> Bool {
-    story.facts.requests.contains { $0.answered?.at == instant && story.facts.isRead($0) }
-  }
-
-  /// Whether it is the answer to a stale read, and the only one of its instant, where the headline is about such a read.
-  private func isStale(_ mark: MarkLayout) -> Bool {
-    guard mark.kind == .response(succeeded: true), let focus = story.caption.focus,
-      [focus, mark.at].allSatisfy(isRead(answeredAt:))
-    else { return false }
-    let answers = story.facts.staleReads.map(\.read.completed)
-    return answers.contains(focus) && answers.contains(mark.at)
-      && story.facts.requests.count { $0.answered?.at == mark.at } == 1
-  }
-
-  /// "no: x has won", of the answer to a client whose value has lost, among many lanes or in a gist with words; nil for any other mark.
-  private func words(ofDefeat mark: MarkLayout, saying text: String) -> [String]? {
-    // The ends of a transaction are no rivals.
-    guard mark.kind == .response(succeeded: false), isLabelledGist || story.mayRearrange && style.labels == .all,
-      !story.hasTwoPhases, story.facts.transaction == nil,
-      let decided = story.facts.decided.first.map({ story.timeline.text($0.value) }), text == "no, \(decided)",
-      decided != story.dialect.words[.abort].many
-    else { return nil }
-    return ["no: \(decided) has won", "\(decided) has won", "\(decided) won", text]
-  }
-
-  /// What an answer to a client says before its bare words, in a plot with room for it: that it is a refusal, or to which request, if
-  /// that is off the plot or not the last that its node has got.
-  private func words(ofAnswer mark: MarkLayout, saying text: String) -> [String] {
-    guard axes.orientation == .right, !story.facts.isImported else { return [] }
-    if mark.kind == .response(succeeded: false), style.labels != .none {
-      return text.contains("refus") || text.hasPrefix("no, ") ? [] : ["refused: \(text)"]
-    }
-    guard mark.kind == .response(succeeded: true) else { return [] }
-    let answered = story.facts.requests.filter { $0.answered?.at == mark.at && $0.answered?.node == mark.node }
-    guard answered.count == 1, let asked = answered[0].attempts.last?.at else { return [] }
-    let isOvertaken = marks.contains { $0.kind == .request && $0.node == mark.node && asked < $0.at && $0.at < mark.at }
-    guard isOvertaken || answered[0].at < story.from && style.labels != .none else { return [] }
-    let request = story.timeline.text(answered[0].text)
-    return request == text ? [] : ["\(story.seen.longValues.tamed(request, to: 16)): \(text)"]
-  }
-
   /// Whether the ribbon of a leader is too short to name it, where ribbons do that.
   private func needsWordsBeside(_ lead: Lane.Stretch) -> Bool {
     axes.time.position(lead.to) - axes.time.position(lead.from)
@@ -389,8 +317,11 @@ extension Panel {
     guard stretch.provenance == .logged || isSilence, !stretch.isConcluded, !stretch.isUnproven else { return nil }
     let deed: (words: String, color: Color)
     switch stretch.condition {
-    // A remark in the margin stands right beside it, and no other cross could be meant.
-    case .crashed where isToldInMargin(stretch.from) && !arrows.contains(where: \.arrow.isLost): return nil
+    // A remark in the margin stands right beside it, and no other cross looks like it.
+    case .crashed
+    where isToldInMargin(stretch.from)
+      && (style.setsOffCrashes && !isQuick(stretch) || !arrows.contains(where: \.arrow.isLost)):
+      return nil
     case .crashed: deed = (isSilence ? "falls silent" : "crashes", theme.fail)
     // The words on its handover stand there, or the discs of many steps.
     case .stopped where style.isOfPostMortem && story.seen.outages.count > 2,

@@ -99,6 +99,7 @@ extension Panel {
     if !isStory { drawTimeouts(with: &placer, on: &canvas) }
     if style.labels == .none { return [] }
     let result = placer.place(requests(canvas.theme), on: canvas)
+    drawWordsAtCrosses(of: result.dropped, with: &placer, on: &canvas)
     drawSecondLines(below: result.placed, with: &placer, on: &canvas)
     drawWordsOfLateVotes(with: &placer, on: &canvas)
     if isStory { drawTimeouts(with: &placer, on: &canvas) }
@@ -276,7 +277,9 @@ extension Panel {
         withTerm: style.labelsWithTerm && (!isPreVote || story.facts.isImported), carrying: cargo, in: story.dialect)
       // Among the requests of an enlargement a bare "x1" would not be known for an answer.
       let whole =
-        isLabelledGist && arrow.isAnswer ? words.filter { $0 != cargo } : plain(withValue(words, of: arrow), of: arrow)
+        isLabelledGist && arrow.isAnswer
+        ? words.filter { $0 != cargo }
+        : plain(withValue(words, of: arrow), of: arrow).map { $0 == report(of: arrow) ? arrow.short : $0 }
       // Between the close lanes of a story, that stands on a second line.
       let isToAll = standsForBroadcast(arrow) && (axes.orientation == .right || !axes.hasManyLanes)
       let toAll = isToAll ? whole.prefix(2).filter { $0 != cargo }.map { $0 + " to all" } : []
@@ -300,7 +303,8 @@ extension Panel {
         need: need(of: arrow, carrying: cargo),
         twins: twins(of: arrow, carrying: cargo),
         sides: !isLabelledGist ? (0, 3) : arrow.isAnswer ? (9, 0) : (0, 9), isOfReceiver: tally != nil,
-        secondLine: axes.orientation == .down ? secondLine(of: arrow) : nil)
+        namesTarget: isHiddenLoss(layout),
+        secondLine: axes.orientation == .down ? secondLine(of: arrow) ?? report(of: arrow) : nil)
     }
   }
 

@@ -125,6 +125,10 @@ extension Panel {
       canvas.stroke(
         square, theme.ink, width: 1.6, dash: stretch.provenance == .logged ? [] : [2.6, 2.1],
         Tag(.mark, node: name, style: "stop"), in: .mark)
+    } else if stretch.from > story.from, stretch.provenance == .logged, style.setsOffCrashes {
+      canvas.drawSolidCrash(
+        at: axes.point(along: from, across: axes.across(node)), paper: style.paper,
+        Tag(.crash, node: name, style: stretch.provenance.word))
     } else if stretch.from > story.from, stretch.provenance == .logged, isAsked(node, rightBefore: stretch.from) {
       // In the gap before its cross, the request would seem to find the lead over.
       let centre = axes.point(along: from, across: axes.across(node))

@@ -51,3 +51,22 @@ extension Panel {
       anchor: .middle, Tag(.roleWord, node: story.timeline.name(length.node), style: "outage"))
   }
 }
+
+extension DrawnRun {
+  /// Whether some of these messages end at crosses that could be taken for those of crashes, as between the close lanes of four nodes
+  /// and more. Those at a wall could not. A chronicle and a log say at each crash what it is.
+  func hasCrossesLikeCrashes(among lines: [Arrow]) -> Bool {
+    timeline.nodes.count > 3 && !facts.isImported && !isChronicle
+      && lines.contains { $0.isLost && $0.fate != .lost(.partition) }
+  }
+}
+
+extension Canvas {
+  /// A pale cross in a solid square; a hollow one is a message that is refused.
+  mutating func drawSolidCrash(at centre: Point, paper: Color, _ tag: Tag) {
+    func square(_ side: Double) -> Rect { Rect(center: centre, width: side, height: side) }
+    stroke(.roundedRect(square(14), radius: 2), paper, width: 2, Tag(.halo), in: .mark)
+    fill(.roundedRect(square(14), radius: 2), theme.fail, tag, in: .mark)
+    stroke(.cross(in: square(7.5)), theme.paper, width: 2, Tag(.knockout), in: .mark)
+  }
+}

@@ -38,6 +38,28 @@ extension Panel {
     }
   }
 
+  /// Whether it is lost by chance, and lies under a line of its broadcast that arrives.
+  func isHiddenLoss(_ layout: ArrowLayout) -> Bool {
+    layout.arrow.isLostByChance && layout.arrow.lie == nil
+      && arrows.contains {
+        $0.reachesTarget && $0.arrow.departure == layout.arrow.departure
+          && $0.visible.distance(to: layout.visible.point(at: 0.5)) < 3
+      }
+  }
+
+  /// "to E" at the cross of such a message, where its words have had no place.
+  func drawWordsAtCrosses(of unnamed: [Int], with placer: inout LabelPlacer, on canvas: inout Canvas) {
+    for layout in arrows where unnamed.contains(layout.arrow.message) && isHiddenLoss(layout) {
+      guard let cross = layout.cross, case let arrow = layout.arrow else { continue }
+      let (target, side) = ("to \(story.name(of: arrow.target, within: 12))", 2 * cross.radius + 5)
+      let text = placer.place(
+        beside: Rect(center: cross.at, width: side, height: side), ["\(arrow.short) \(target)", target],
+        weight: .medium,
+        color: pen(for: layout, canvas.theme).color, on: canvas)
+      if let text { canvas.add(.text(legible(text, canvas.theme)), Tag(.label, style: "at its cross"), in: .text) }
+    }
+  }
+
   /// The cross of a message that would have arrived at `instant`; nil when the panel has none.
   func cross(dueAt instant: Instant) -> Point? {
     arrows.lazy.filter { $0.arrow.end == instant }.compactMap(\.cross).first?.at

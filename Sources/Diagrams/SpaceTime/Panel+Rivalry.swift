@@ -7,9 +7,12 @@ import Timelines
 
 extension Panel {
   /// The lines that carry the rarer of two such values, among the key messages of a plot that tints nothing else.
-  static func rivals(among layouts: [ArrowLayout]) -> [ArrowLayout] {
+  ///
+  /// - Parameter known: the value, where an earlier plot has chosen it.
+  static func rivals(among layouts: [ArrowLayout], _ known: String?) -> [ArrowLayout] {
     let tales = secondTales(among: layouts)
     let laden = layouts.filter { ($0.arrow.saysDetail || $0.arrow.isTelling) && !$0.arrow.detail.isEmpty }
+    if let known { return laden.filter { $0.arrow.detail == known } }
     let arrows = laden.map(\.arrow).inOrderOfSending
     let counts = Dictionary(arrows.map { ($0.detail, 1) }, uniquingKeysWith: +)
     guard counts.count == 2, let first = arrows.first(where: { counts[$0.detail] == counts.values.max() })?.detail

@@ -70,7 +70,7 @@ extension Panel {
 
   /// The stages that have no ribbon, as narrow bands under their lanes.
   var quietStages: [(rect: Rect, stage: Stage)] {
-    guard story.witness != nil else { return [] }
+    guard story.witness ?? story.hub != nil else { return [] }
     return story.stages(on: axes.time, style, beside: arrows.map(\.arrow)).filter { !story.hasRibbon($0) }.compactMap {
       guard let lane = lanes[$0.node], !lane.stretches.contains(where: \.condition.isRibbon) else { return nil }
       let (from, to) = (axes.time.position(max($0.from, story.from)), axes.time.position(min($0.to, story.to)))
@@ -125,7 +125,8 @@ extension Panel {
   /// A quiet stage that is about the rarer of two values has the tint of the lines that carry that.
   private func tint(of stretch: Lane.Stretch, _ look: StateLook, _ theme: Theme) -> Color {
     guard look == .probing || look == .done, !stretch.detail.isEmpty, lies.isEmpty,
-      arrows.contains(where: { oddOnes.contains($0.arrow.message) && $0.arrow.detail == stretch.detail })
+      stretch.detail == style.oddValue
+        || arrows.contains(where: { oddOnes.contains($0.arrow.message) && $0.arrow.detail == stretch.detail })
     else { return look.tint(theme) }
     return story.facts.liars.isEmpty ? theme.clientFill : theme.failFill
   }

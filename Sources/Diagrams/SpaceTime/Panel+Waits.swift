@@ -96,6 +96,9 @@ extension Panel {
         canvas.fill(.rect(band), Self.tintOfWait(canvas.theme), Tag(.panel, style: style), in: .ground)
       }
     }
+    for band in preparedBands {
+      canvas.drawEdges(ofWait: band, axes.orientation, Tag(.decoration, style: "edge of a wait"))
+    }
     for band in queueBands {
       canvas.fill(.rect(band), Self.tintOfQueue(canvas.theme), Tag(.panel, style: "message waits"), in: .band)
     }
@@ -108,6 +111,13 @@ extension Panel {
   fileprivate static func tintOfWait(_ theme: Theme) -> Color { theme.askFill.opacity(0.85).over(theme.paper) }
   fileprivate static func tintOfQueue(_ theme: Theme) -> Color { theme.clientFill.opacity(0.85).over(theme.paper) }
   fileprivate static let dashOfWait = [1.5, 2.5]
+}
+
+extension Canvas {
+  /// Its tint alone is hardly seen beside the line of its lane, and not at all on the ground of an enlargement in print.
+  fileprivate mutating func drawEdges(ofWait band: Rect, _ way: FigureOptions.Orientation, _ tag: Tag) {
+    for side in band.sides(along: way) { stroke(side, theme.ask, width: 0.6, tag, in: .band) }
+  }
 }
 
 extension DrawnRun {
@@ -136,7 +146,8 @@ extension Legend {
       let words =
         panel.preparedBands.isEmpty
         ? "its timer runs" : "\(panel.story.dialect.words[.prepare].done), waits for the decision"
-      entries.append(bandEntry(words, Panel.tintOfWait(theme), along: panel.axes, theme))
+      entries.append(
+        bandEntry(words, Panel.tintOfWait(theme), hasEdges: !panel.preparedBands.isEmpty, along: panel.axes, theme))
     }
     if let panel = panels.first(where: { !$0.queueBands.isEmpty }) {
       let settings = panel.story.facts.header.settings.map(\.key)
@@ -160,11 +171,15 @@ extension Legend {
   }
 
   /// A piece of a lane on its tint.
-  private static func bandEntry(_ words: String, _ tint: Color, along axes: Axes, _ theme: Theme) -> Page.LegendEntry {
+  private static func bandEntry(
+    _ words: String, _ tint: Color, hasEdges: Bool = false, along axes: Axes, _ theme: Theme
+  ) -> Page.LegendEntry {
     let width = axes.orientation == .down ? 8.0 : 16
     return Page.LegendEntry(words: words, swatchWidth: width) { canvas, point in
       let (half, centre) = (axes.point(along: 8, across: 0), point + Point(width / 2, 0))
-      canvas.fill(.rect(Rect(center: centre, width: width, height: 24 - width)), tint, Tag(.legend), in: .band)
+      let band = Rect(center: centre, width: width, height: 24 - width)
+      canvas.fill(.rect(band), tint, Tag(.legend), in: .band)
+      if hasEdges { canvas.drawEdges(ofWait: band, axes.orientation, Tag(.legend)) }
       canvas.stroke(.line(centre - half, centre + half), theme.rule, width: 1.6, Tag(.legend), in: .mark)
     }
   }

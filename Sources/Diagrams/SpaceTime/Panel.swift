@@ -58,6 +58,12 @@ struct Panel {
     /// Whether nodes have cells for the commands that they store, or the values that they accept.
     var hasCells = true
 
+    /// Whether the cross of a crash stands in a solid square, since messages end at crosses too.
+    var setsOffCrashes = false
+
+    /// The value that has a colour of its own in the plot before this one.
+    var oddValue: String?
+
     /// Which changes of term have a pill.
     var terms = Terms.all
 
@@ -179,7 +185,8 @@ struct Panel {
     lies = mayTint ? Self.lies(among: self.arrows) : []
     // Where coins are tossed, the pills tell the values apart.
     let hasRivals = story.showsChains && story.hasContest && story.coins == nil
-    let seconds = style.labels == .all && lies.isEmpty && hasRivals ? Self.rivals(among: self.arrows) : []
+    let seconds =
+      style.labels == .all && lies.isEmpty && hasRivals ? Self.rivals(among: self.arrows, style.oddValue) : []
     rivals = mayTint ? seconds : []
     tallies = story.showsChains && style.labels == .all ? story.tallies(of: self.arrows.map(\.arrow)) : [:]
     oddOnes = Set((story.showsChains ? lies + seconds : []).map(\.arrow.message))

@@ -95,6 +95,27 @@ struct Passage {
     return passage
   }
 
+  /// With the message on which its first decision is taken, and the answers that are counted with that: the decision would else come
+  /// out of nothing. Not where they have long been on their way.
+  func withCauseOfDecision(in story: DrawnRun) -> Passage {
+    guard let decision = story.facts.decided.first(where: { window.contains($0.at) }),
+      let cause = Causality(story.part(from: decision.at, to: decision.at)).cause(
+        of: NodeStep(node: decision.node, at: decision.at))
+    else { return self }
+    let earliest = max(window.from - story.typicalLatency * 3, story.from)
+    var senders: Set<NodeID> = []
+    let counted = story.part(from: earliest, to: decision.at).arrows.filter {
+      ($0.target, $0.type, $0.term, $0.fate) == (cause.target, cause.type, cause.term, .received)
+        && (cause.isAnswer ? $0.end <= cause.end : $0 == cause) && earliest <= $0.start && !$0.isDuplicate
+        && senders.insert($0.source).inserted
+    }
+    guard counted.contains(cause), !arrows.contains(cause) else { return self }
+    var passage = self
+    passage.arrows = (arrows + counted.filter { !arrows.contains($0) }).inOrderOfSending
+    passage.window.from = counted.map(\.start).reduce(window.from, min)
+    return passage
+  }
+
   /// Its first election, with what deposes the old leader soon after.
   func untilFirstTakeover(in story: DrawnRun) -> Passage {
     guard let victory = story.facts.leaderships.map(\.stretch.from).first(where: window.contains) else { return self }

@@ -48,6 +48,7 @@ struct PassageForm {
     let (top, rows) = overview.drawHead(reading: SpaceTimeFigure.gistReading, on: &canvas)
     var style = overview.style(ribbon: Metrics.rightZoomRibbon, labels: .all, hasBars: false, below: top)
     (style.isOverview, style.terms) = (false, zoom.terms)
+    style.setsOffCrashes = whole.hasCrossesLikeCrashes(among: zoom.arrows)
     var frame = zoom.frame
     frame.bystanders = bystanders
     let discs = Discs.each(of: overview.remarks)

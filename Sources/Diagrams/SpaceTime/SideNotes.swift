@@ -28,6 +28,11 @@ struct SideNotes {
   /// A remark and its principle are short up to so many.
   private static let mostLinesInMargin = 6
 
+  /// The band at the end of a plot is about as high.
+  private static let mostLinesBelowPlot = 2.0
+  /// A plot that ends above this leaves room on its page, in pixels.
+  private static let shortPlot = 760.0
+
   /// Boxes of the lines that tie them to their instants.
   var ties: [Rect] { notes.flatMap(\.ties) }
   /// Zero where there are none.
@@ -38,17 +43,17 @@ struct SideNotes {
   init(_ callouts: [Callout], of story: DrawnRun, beside panel: Panel, _ page: Page, x: Double, _ canvas: Canvas) {
     let callouts = Self.paragraphs(of: callouts, panel)
     let texts = callouts.map { page.lines(of: $0.text, width: page.right - x, canvas: canvas) }
-    func notes(with principles: [Int: String]) -> [Note] {
+    func notes(with principles: [Int: String], liftsLast: Bool = false) -> [Note] {
       let below = callouts.indices.map {
         page.lines(ofPrinciple: principles[$0], width: page.right - x, canvas: canvas)
       }
-      return Self.stacked(callouts, texts, below, beside: panel, x: x)
+      return Self.stacked(callouts, texts, below, beside: panel, x: x, liftsLast: liftsLast)
     }
     let plain = notes(with: [:])
     let rule = Principles(of: story)
     // Remarks that reach below the plot as they are get no longer.
     let (bottom, end) = (plain.last?.bottom ?? 0, panel.axes.time.end)
-    let isFull = rule.areAside || bottom > end + Metrics.noteLeading || story.witness != nil
+    let isFull = rule.areAside || bottom > end + Metrics.noteLeading || story.witness != nil && end > Self.shortPlot
     let lowest = max(bottom, end) + (isFull ? 1 : 5) * Metrics.noteLeading
     let principles = rule.chosen(for: callouts) { index, principle in
       texts[index].count + page.lines(ofPrinciple: principle, width: page.right - x, canvas: canvas).count
@@ -58,13 +63,17 @@ struct SideNotes {
         (rule.areAside ? $0.position == $1.position : !$0.isBent || $0.tie == $1.tie) && $0.bottom <= lowest
       }
     }
-    self.notes = notes(with: principles)
+    let (lifted, hanging) = (notes(with: principles, liftsLast: true), notes(with: principles))
+    self.notes = lifted.count(where: \.isBent) > hanging.count(where: \.isBent) ? hanging : lifted
   }
 
   /// Remarks in a column at the height of their instants. Where they crowd each other they move up, as far as a straight tie still meets
   /// one of their lines; beyond that they make way downwards, and are tied by an elbow.
+  ///
+  /// - Parameter liftsLast: whether a last one that would hang far below the plot moves up in the same way.
   private static func stacked(
-    _ callouts: [Callout], _ texts: [[[TextRun]]], _ principles: [[[TextRun]]], beside panel: Panel, x: Double
+    _ callouts: [Callout], _ texts: [[[TextRun]]], _ principles: [[[TextRun]]], beside panel: Panel, x: Double,
+    liftsLast: Bool
   ) -> [Note] {
     let anchors = callouts.map(panel.place)
     let heights = zip(texts, principles).map { Double($0.count + $1.count) * Metrics.noteLeading }
@@ -72,6 +81,10 @@ struct SideNotes {
     let between = min(max(spare, Self.betweenNotes.least), Self.betweenNotes.usual)
     let reaches = texts.map { Double($0.count - 1) * Metrics.noteLeading }
     var wishes = anchors
+    if liftsLast, let last = wishes.indices.last {
+      let lines = ((anchors[last] + heights[last] - panel.axes.time.end) / Metrics.noteLeading).rounded(.down)
+      wishes[last] -= min(max(lines - Self.mostLinesBelowPlot, 0) * Metrics.noteLeading, reaches[last])
+    }
     for index in wishes.indices.dropLast().reversed() {
       // By whole lines, so that no tie points between two.
       let lack = anchors[index] + heights[index] + between - wishes[index + 1]

@@ -11,16 +11,21 @@ enum StoryFlaws {
 
   /// What the flaws of a scene cost together; a single message without words costs 2. O(messages²).
   static func cost(of panels: [Panel], in scene: Scene) -> Double {
-    panels.reduce(displacement(in: scene) / 12) { $0 + cost(ofLinesIn: $1) + cost(ofWordsIn: $1, scene.items) }
+    let ofAll = displacement(in: scene) / 12 + (fallsWell(panels, in: scene) ? 0 : 20)
+    return panels.reduce(ofAll) { $0 + cost(ofLinesIn: $1) + cost(ofWordsIn: $1, scene.items) }
   }
 
   /// Whether a story of many messages falls at 15° to 25°, and has words on every broadcast; true of one with few.
   static func isSound(_ panels: [Panel], in scene: Scene) -> Bool {
+    scene.messages.drawn <= StoryPlan.few
+      || fallsWell(panels, in: scene) && panels.allSatisfy { $0.broadcasts(unlabelledIn: scene.items) == 0 }
+  }
+
+  private static func fallsWell(_ panels: [Panel], in scene: Scene) -> Bool {
     let lines = panels.flatMap(\.arrows).map(\.flight)
     guard scene.messages.drawn > StoryPlan.few, !lines.isEmpty else { return true }
     let slopes = lines.map { $0.bounds.height / max($0.bounds.width, 1) }.sorted()
     return Self.slopes.contains(slopes[slopes.count / 2])
-      && panels.allSatisfy { $0.broadcasts(unlabelledIn: scene.items) == 0 }
   }
 
   /// The tangents of 15° and 25°.

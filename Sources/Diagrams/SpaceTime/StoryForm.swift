@@ -235,6 +235,7 @@ struct StoryForm {
       paper: canvas.theme.paper, ribbon: Metrics.downRibbon, isOverview: false, labels: .all,
       labelsWithTerm: story.passesNumbersOn, quotesNotes: !grid.hasMargin)
     style.witness = story.witness
+    style.setsOffCrashes = story.hasCrossesLikeCrashes(among: plan.columns.flatMap(\.arrows))
     style.backdrop =
       story.showsGist ? story.surplus(beside: column.arrows, on: order, time) : story.toldOfWitness(on: order)
     let lastLane = even.positions.last ?? firstLane

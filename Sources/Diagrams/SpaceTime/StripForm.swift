@@ -89,12 +89,13 @@ struct StripForm {
       style.leftToEnlargement = zoom.window(under: frame, narrowerThan: Self.sliver.pixels)
     }
     (style.witness, style.backdrop) = (witness, backdrop)
+    style.setsOffCrashes = story.hasCrossesLikeCrashes(among: lines + zooms.flatMap(\.arrows))
     style.measuredBelow = story.toldTimeouts.filter { timeout in zooms.contains { $0.has(timeout) } }
     let (panel, bottom) = frame.drawPanel(
       style, lines, discs.above, from: rows, shades: parts.flatMap(\.self), ticks: ticks, overview.page, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom - 26, on: &canvas)
     let (enlarged, end) = ZoomPanel.draw(
-      zooms, under: frame, discs.inside, from: bottom, overview.page, on: &canvas)
+      zooms, under: frame, discs.inside, setsOffCrashes: style.setsOffCrashes, from: bottom, overview.page, on: &canvas)
     let panels = [panel] + enlarged
     let height = overview.drawFoot(
       panels, votes: votes, own: ([], ticks.legend(canvas.theme, beside: lines) + leftOut), from: end, on: &canvas)

@@ -66,7 +66,7 @@ struct ZoomPanel {
       undrawn.isEmpty
       ? [] : [undrawn.allSatisfy { $0.messageClass == .ok } ? "routine replies" : "some routine messages"]
     if !late.isEmpty { omitted.append("later answers") }
-    if !waiting.isEmpty { omitted.append("what waits for a paused node") }
+    if !waiting.isEmpty { omitted.append("what reaches a paused node later") }
     if !surplus.isEmpty { omitted.append("most of what all send to all") }
     let clients = part.localEvents.map(\.event).filter { $0.kind == .request || $0.kind == .response }
     let told = Set(story.told.map(\.at))
@@ -268,7 +268,8 @@ struct ZoomPanel {
   ///
   /// - Parameter discs: by panel.
   static func draw(
-    _ zooms: [ZoomPanel], under overview: RightFrame, _ discs: [[Discs.Disc]], from y: Double, _ page: Page,
+    _ zooms: [ZoomPanel], under overview: RightFrame, _ discs: [[Discs.Disc]], setsOffCrashes: Bool = false,
+    from y: Double, _ page: Page,
     on canvas: inout Canvas
   ) -> (panels: [Panel], bottom: Double) {
     let captions = zooms.map { $0.caption(overview, canvas) }
@@ -284,7 +285,7 @@ struct ZoomPanel {
         leavesRoomForClients: zooms.contains { $0.hasClients && $0.frame.hasClientsAtTop },
         witness: zoom.witness, backdrop: zoom.backdrop,
         sharesLanes: zooms.count > 1, axisName: index == 0 ? nil : "enlargement \(index + 1)",
-        terms: zoom.terms, abdication: zoom.abdication)
+        setsOffCrashes: setsOffCrashes, terms: zoom.terms, abdication: zoom.abdication)
       if zoom.part.isChronicle {
         (style.ribbon, style.isOverview, style.labels, style.terms) = (TextureForm.ribbon, true, .none, .none)
       }
@@ -367,7 +368,7 @@ struct ZoomPanel {
         && isWide
         ? ", key messages only" : "")
       + (witness.map { ", " + part.viewpoint(of: $0) } ?? "")
-      + (omitted.isEmpty ? "" : ", without " + omitted.joined(separator: " and "))
+      + (omitted.isEmpty ? "" : ", without " + Wording.join(omitted))
     guard let unit = frame.story.stampUnit, Double(unit.microseconds) * frame.time.scale > 8 else { return words }
     return "\(words); stamps: \(unit)"
   }

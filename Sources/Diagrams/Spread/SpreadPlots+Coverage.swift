@@ -127,6 +127,13 @@ extension SpreadPlots {
         places += [point - aside, point + aside, point - over, point + over]
       }
     }
+    // Beyond the measured line the word would name that.
+    func distance(of place: Point, to line: [Point]) -> Double {
+      zip(line, line.dropFirst()).map { Segment($0, $1).distance(to: place) }.min() ?? 0
+    }
+    if words == "expected" {
+      places = places.filter { distance(of: $0, to: expected) < distance(of: $0, to: measured) } + places
+    }
     guard let centre = labels.place(width: width, height: 10, margin: 2.5, at: places) else { return }
     canvas.text(
       words, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(centre.x, centre.y + 4), anchor: .middle,
