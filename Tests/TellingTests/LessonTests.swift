@@ -57,7 +57,7 @@ struct LessonTests {
     ("raft-disk-faults", "with disk faults"), ("gossip-anti-entropy", "The mail misses"),
     ("nakamoto-attack", "replaces"), ("pbft", "One command committed"),
     ("pbft-lying-primary", "only x=1 is committed"), ("ranges-crash", "A crashes: three of nine ranges"),
-    ("crdt-lost-delta", "again what is not acknowledged"), ("crdt-growing-set", "in place of a state"),
+    ("crdt-lost-delta", "repeats to B what is not acknowledged"), ("crdt-growing-set", "in place of a state"),
     ("ranges-split", "splits"), ("ranges-partition", "r3 cannot commit"), ("spanner-failover", "g1 cannot commit"),
   ])
   func `the systems of the study day tell what came of a run`(name: String, words: String) throws {

@@ -203,12 +203,12 @@ extension DrawnRun {
   /// "3 of 5"; nil where no one number says it.
   fileprivate func tally(of quorum: Quorum) -> String? {
     guard quorum.voters.count < 2, quorum.voters.allSatisfy({ $0.contains(quorum.decider) }) else { return nil }
-    return Self.tally(quorum.members.count, of: quorum.voters.first?.count ?? timeline.nodes.count)
+    return tally(quorum.members.count, of: quorum.voters.first?.count ?? timeline.nodes.count)
   }
 
-  /// Both numbers include who counts. Where it takes all of four nodes or more, "all 6 others" is what a reader can count.
-  private static func tally(_ voices: Int, of nodes: Int) -> String {
-    voices == nodes && nodes > 3 ? "all \(nodes - 1) others" : "\(voices) of \(nodes)"
+  /// Both numbers include who counts. A hub that waits for everybody has "all 6" of six others: its own voice is none that it waits for.
+  private func tally(_ voices: Int, of nodes: Int) -> String {
+    voices == nodes && hub != nil ? "all \(nodes - 1)" : "\(voices) of \(nodes)"
   }
 
   /// By the message that completes it: how many of all nodes a gathering has of which a remark tells.
@@ -216,7 +216,7 @@ extension DrawnRun {
     let gatherings = facts.gatherings.filter { step in told.contains { $0.at == step.at && $0.node == step.node } }
     return gatherings.reduce(into: [:]) { tallies, gathering in
       guard let voices = gathering.voices, let last = gathering.messages.last else { return }
-      tallies[Int(last.index)] = Self.tally(voices, of: timeline.nodes.count)
+      tallies[Int(last.index)] = tally(voices, of: timeline.nodes.count)
     }
   }
 }
