@@ -18,7 +18,7 @@ extension Scenario {
     return events.compactMap { event in traces.verdict(on: event).map { IdleEvent(directive: event, verdict: $0) } }
   }
 
-  /// A sentence for each kind of which `run` has fewer than ``faults`` asks for, those of the
+  /// A sentence for each kind of fault of which `run` has fewer than ``faults`` asks for, those of the
   /// ``events`` included. O(events of the run).
   package func shortfalls(in run: Timeline) -> [String] {
     guard let faults else { return [] }

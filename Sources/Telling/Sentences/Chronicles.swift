@@ -204,7 +204,7 @@ struct CutStopsWrites: Remark {
   }
 }
 
-/// "Healed. E learns of a newer term, and steps down", "Healed. D refuses E, which steps down", "Healed. A higher term from behind the cut deposes G; then E leads t14."
+/// "10.5 ms after the heal, E learns of a newer term, and steps down", "Healed. D refuses E, which steps down", "Healed. A higher term from behind the cut deposes G; then E leads t14."
 struct HealEndsLead: Remark {
   let awakening: Awakening
 
