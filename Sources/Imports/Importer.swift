@@ -101,6 +101,7 @@ public enum Importer {
     if let list = options.messageList { try MessageList.read(list, into: &session) }
     if let faults = options.faultFile { try FaultFile.read(faults, into: &session) }
     session.pair()
+    session.findTermsOfPromotions()
     session.findTermsOfStepDowns()
     session.inferSends()
     session.collectLinks()

@@ -22,8 +22,11 @@ struct Court {
   /// Whether nodes are seen to stand for election. Where a lock or a monitor makes leaders, nobody needs the others to become one.
   private let needsMajority: Bool
 
-  init(nodes: Int, needsMajority: Bool) {
-    self.needsMajority = needsMajority
+  /// Whether they do at all. Then a node that holds itself for the leader may have been replaced without knowing it.
+  private let hasVotes: Bool
+
+  init(nodes: Int, needsMajority: Bool, hasVotes: Bool) {
+    (self.needsMajority, self.hasVotes) = (needsMajority, hasVotes)
     beliefs = Array(repeating: .unseen, count: nodes)
     isAlone = Array(repeating: false, count: nodes)
     hasEnded = Array(repeating: false, count: nodes)
@@ -84,7 +87,9 @@ struct Court {
     }
     if isFollowed { return .leads(term: term) }
     if !needsMajority {
-      let isAnotherFollowed = beliefs.contains { if case .leader(let leader, _) = $0 { leader != node } else { false } }
+      let isAnotherFollowed = beliefs.enumerated().contains { observer, belief in
+        if case .leader(let leader, _) = belief { leader != node && (leader != observer || !hasVotes) } else { false }
+      }
       return isAnotherFollowed ? .follows : .unknown
     }
     // Without them no majority is left. Logs that speak of two nodes are those of a part of a cluster.

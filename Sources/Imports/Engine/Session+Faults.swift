@@ -24,6 +24,9 @@ extension Session {
       for index in indices(of: .stopping, .stop, .start, .role, .send, .receive, on: node) {
         // Nothing but whether it stops is asked of messages, which are most.
         if !isStopping, [.send, .receive].contains(drafts.kind(at: index)) { continue }
+        if drafts.kind(at: index) == .start, !hasStart, drafts[index].lastSeen == nil {
+          drafts[index].lastSeen = endOfMuteProcess(of: node, before: drafts[index].time)
+        }
         let draft = drafts[index]
         switch draft.kind {
         case .stopping: (isStopping, stopping) = (true, draft.time)
@@ -105,6 +108,15 @@ extension Session {
         restart(node, after: noticed)
       }
     }
+  }
+
+  /// The last line of a process of which a log has only a few that tell nothing. They might be the first of the one that starts after a
+  /// silence, but its peers have seen connections end in that.
+  private func endOfMuteProcess(of node: Int, before start: Int64) -> Int64? {
+    guard let silence = lives[node].lastSilence(by: start), start - silence.end < Self.minimumSilence,
+      let lost = losses(links[node], from: silence.start, to: silence.end).first
+    else { return nil }
+    return ending(at: lost, links[node]).map { _ in silence.start }
   }
 
   /// Whether the log of a node begins so shortly before `last` that the line may be cut off in which it says that it stops.

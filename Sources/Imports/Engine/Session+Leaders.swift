@@ -24,7 +24,7 @@ extension Session {
     let hasCandidates = indices(of: .role, .timeout).contains {
       drafts[$0].kind == .timeout || [Role.candidate.word, Role.preCandidate.word].contains(drafts[$0][.role])
     }
-    var court = Court(nodes: nodes.names.count, needsMajority: hasCandidates)
+    var court = Court(nodes: nodes.names.count, needsMajority: hasCandidates, hasVotes: mapping.hasVotes)
     var untold = nodes.names.indices.map { Untold(of: $0, in: self, isComplete: isComplete) }
     let (down, downtimes) = (outages(), nodes.names.indices.map { Downtime(of: $0, in: self) })
     /// For each node the draft of its last standing.
@@ -58,32 +58,40 @@ extension Session {
         }
         var earliest = min(court.earliest, time)
         // Who led by its own last word may have fallen right after it.
-        if told[node] == nil, leading.contains(node), standing == .follows {
-          earliest = min(earliest, lives[node].last)
-        }
+        if told[node] == nil, leading.contains(node), standing == .follows { earliest = min(time, lives[node].last) }
         // Peers that find it gone, and do not say how their connections ended, may have tried before.
-        if let last = told[node], drafts[last][.role] == Role.leader.word, court.isAlone[node],
-          ending(at: earliest, links[node]) == nil
+        // Nor does a lock show that its holder lives.
+        if let last = told[node], drafts[last][.role] == Role.leader.word,
+          court.isAlone[node] && ending(at: earliest, links[node]) == nil
+            || !mapping.hasVotes && lives[node].last < time
         {
           let own = signs[node] ?? signsOfLife(of: node)
           signs[node] = own
           let proof = own[..<own.partitioningIndex { $0 >= time }].last ?? .min
           earliest = min(earliest, max(proof, drafts[last].time))
         }
+        if let last = told[node], drafts[last][.role] == Role.leader.word {
+          earliest = max(earliest, lastAppend(of: node, from: earliest, before: time) ?? earliest)
+        }
         // Others notice one after the other: what nothing told for a moment, the next line does.
+        var latest = time
         if let last = told[node], drafts[last][.role] == Role.unknown.word, time - drafts[last].time <= Self.moment {
           drafts[last].isDropped = true
           earliest = min(earliest, drafts[last].time)
+          // The first heartbeat that is printed is no takeover.
+          if drafts[last].time == begin, case .leads = standing { latest = begin }
         }
-        told[node] = add(standing, of: node, from: earliest, to: time)
+        told[node] = add(standing, of: node, from: earliest, to: latest)
       }
     }
     for (node, last) in told.sorted(by: { $0.key < $1.key }) where drafts[last][.role] == Role.leader.word {
       // Others may have followed it for longer than it led: its first own line ends that at the latest.
       guard let end = untold[node].end, end > drafts[last].time else { continue }
-      _ = add(.follows, of: node, from: drafts[last].time, to: end - 1)
+      let proof = lastAppend(of: node, from: drafts[last].time, before: end) ?? drafts[last].time
+      _ = add(.follows, of: node, from: proof, to: end - 1)
     }
     for index in firstNew..<drafts.count { sequences[drafts[index].node].append(index) }
+    sortSequences()
     endUnseenReigns()
     sortSequences()
     orderHandovers()
@@ -184,6 +192,13 @@ extension Session {
     return drafts.count - 1
   }
 
+  /// When in a stretch a node's own lines last show that it tells others what to append, and so holds itself for the leader. O(drafts in it).
+  private func lastAppend(of node: Int, from start: Int64, before end: Int64) -> Int64? {
+    let earlier = sequences[node][..<sequences[node].partitioningIndex { drafts[$0].time >= end }].reversed()
+    let stretch = earlier.lazy.map { drafts[$0] }.prefix { $0.time >= start }
+    return stretch.first { $0.kind == .send && leader(by: $0) == node }?.time
+  }
+
   /// A leader whose log ends before another one is elected may lead on, or be gone: nothing says so. The same is true of one that leads by
   /// what others say, while its own lines say nothing.
   private mutating func endUnseenReigns() {
@@ -194,12 +209,14 @@ extension Session {
     for index in roles { times[drafts[index].node].append(drafts[index].time) }
     for node in times.indices { times[node].sort() }
     let stops = drafts(of: .stop, .stopping)
+    var ends: [Draft] = []
     for reign in reigns where lives[reign.node].first != .max {
       guard reign.term != nil || reign.provenance == .inferred,
         let next = byTime[byTime.partitioningIndex { $0.time > reign.time }...]
           .first(where: { $0.node != reign.node && $0.term > reign.term ?? 0 })?.time,
         lives[reign.node].last < next || reign.provenance == .inferred,
-        times[reign.node].first(atLeast: reign.time + 1) ?? .max > next,
+        case let end = times[reign.node].first(atLeast: reign.time + 1) ?? .max, end > next,
+        lastAppend(of: reign.node, from: next, before: end) == nil,
         !faults.contains(where: { $0.node == reign.node && $0.time >= reign.time && $0.time <= next }),
         !stops.contains(where: { $0.node == reign.node && $0.time >= reign.time && $0.time <= next })
       else { continue }
@@ -207,8 +224,9 @@ extension Session {
       draft.values = [.role: Role.follower.word, .reason: "others follow another by now"]
       draft.provenance = .inferred
       draft.fields[.bounds] = .between(reign.time, next)
-      _ = append(draft)
+      ends.append(draft)
     }
+    for draft in ends { _ = append(draft) }
   }
 }
 
@@ -345,70 +363,5 @@ extension Session {
       }
     }
     return views
-  }
-}
-
-// MARK: What follows from it
-
-/// When a node's own lines do not tell what it is, and what others told of it last.
-private struct Untold {
-  private let node: Int
-  /// Its own lines tell what it is from the first of these times to the second.
-  let first: Int64
-  private let last: Int64
-  private var standing: Standing?
-  /// What it was by its own last word, where that is a leader.
-  private var isLeading: Bool
-  /// Whether the time after its last line has begun.
-  private var hasEnded = false
-  /// For how long other logs go on after it.
-  private let rest: Int64
-  /// When its first own line says that it does not lead; nil where none does.
-  private(set) var end: Int64?
-
-  init(of node: Int, in session: Session, isComplete: Bool) {
-    self.node = node
-    let own = session.indices(of: .start, .role, on: node).lazy.map { session.drafts[$0] }
-    let roles = own.filter { $0.kind == .role }
-    // A process that starts leads nobody before it says so.
-    let start = own.first
-    let known = start?.kind == .start ? start?.time : roles.first?.time
-    first = roles.isEmpty ? .max : isComplete ? .min : known ?? .max
-    last = session.lives[node].last
-    rest = last == .min ? .max : session.latest() - last
-    end = roles.first.flatMap { $0[.role] == Role.leader.word ? nil : $0.time }
-    isLeading = roles.last?[.role] == Role.leader.word
-  }
-
-  /// Whether it leads by its last word, which nobody has contradicted.
-  func leadsOn(at time: Int64, isDown: [(start: Int64, end: Int64)]) -> Bool {
-    isLeading && time > last && !isDown.covers(time)
-  }
-
-  /// It has fallen, and is nothing of what it was.
-  mutating func forget() { standing = nil }
-
-  /// What the node is from `time` on, where that is news. `isLed` is whether another one leads.
-  mutating func change(
-    at time: Int64, _ told: Standing, isLed: Bool, isDown: [(start: Int64, end: Int64)]
-  ) -> Standing? {
-    var told = told
-    if time >= first {
-      guard time > last, !isDown.covers(time) else { return nil }
-      if !hasEnded { (hasEnded, standing) = (true, isLeading ? .leads(term: nil) : nil) }
-      // A log that falls silent may be a quiet one: a leader leads on while others follow it, and whoever they do not follow is none.
-      if told == .unknown, isLed, !isLeading { told = .follows }
-      if isLeading, told != .follows { return nil }
-      // Of a moment between the last lines of two logs nothing need be said.
-      if standing == nil,
-        told == .follows && rest < Session.minimumSilence || told == .unknown && rest < Session.Life.silence
-      {
-        return nil
-      }
-      if case .leads = told { isLeading = true } else { isLeading = false }
-    }
-    guard told != standing else { return nil }
-    standing = told
-    return told
   }
 }

@@ -141,7 +141,9 @@ extension Session {
       signs.partitioningIndex { $0.time >= cut.start }, signs.partitioningIndex { $0.time >= cut.end }
     )
     let writes = writes(of: all, across: cut.sides, before: cut.start)
-    let heard = signs[..<first].last { !$0.isBroken && cut.separates($0) }.map { $0.sent ?? $0.time } ?? earliest()
+    let heard =
+      signs[..<first].last { !$0.isBroken && cut.separates($0) }.map { $0.sent ?? $0.time }
+      ?? beginning(ofCutAt: cut.start)
     let reported = signs[first...].prefix { $0.time <= cut.start + Self.slowestHeartbeat }.filter(cut.separates)
       .compactMap(\.heard).min().flatMap { $0 < missed.reduce(cut.start, min) ? $0 : nil }
     let contact = max(heard, writes.lastDone ?? .min, reported ?? .min)
@@ -167,6 +169,11 @@ extension Session {
       Fault(
         kind: .heal, time: cut.end, bounds: last...max(cut.end, overBy), reason: "first contact", provenance: .inferred)
     )
+  }
+
+  /// Since when there can have been a cut that nothing is seen to cross before it: since all nodes run, or else since before the logs.
+  private func beginning(ofCutAt start: Int64) -> Int64 {
+    areComplete() ? lives.map(\.first).filter { $0 < start }.max() ?? earliest() : earliest()
   }
 
   /// By when the cut was there, for each node that timed out on a running leader beyond it just before the first other sign.

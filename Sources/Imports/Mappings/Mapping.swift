@@ -48,6 +48,8 @@ struct Mapping: Sendable {
 
   /// Whether nodes print whom they follow.
   var tellsOfLeaders: Bool { rules.contains { $0.emits.contains { $0.kind == .leader } } }
+  /// Whether nodes ask each other for votes, be it outside the logs at hand.
+  var hasVotes: Bool { messages.values.contains(.ask) }
 }
 
 /// How messages of one type are drawn.

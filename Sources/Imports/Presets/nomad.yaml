@@ -98,7 +98,9 @@ rules:
   # Whom a leader hands over to asks for no pre-vote.
   - name: election won
     match: '^election won'
-    emit: {role: {role: leader, term: '{term}'}}
+    emit:
+      - {role: {role: candidate, term: '{term}'}}
+      - {role: {role: leader, term: '{term}'}}
   - name: leader
     match: '^entering leader state'
     emit: {role: {role: leader}}

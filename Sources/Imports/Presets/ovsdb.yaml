@@ -64,10 +64,16 @@ rules:
     emit: {send: {type: '{type}', to: '{to}', term: '{of}', verdict: yes, says: {vote: '{for}'}}}
   - name: refusal sent
     match: '-->(?<to>[0-9a-f]{4}) (?<type>vote_reply): term=(?<of>\d+) vote=(?<for>[0-9a-f]{4})'
-    emit: {send: {type: '{type}', to: '{to}', term: '{of}', verdict: no, detail: 'voted for {for | node}'}}
+    emit: {send: {type: '{type}', to: '{to}', term: '{of}', verdict: no, detail: 'voted for {for | node} in t{of}'}}
   - name: vote received
     match: '^<--(?<from>[0-9a-f]{4}) (?<type>vote_reply): term=(?<of>\d+) vote=(?<for>[0-9a-f]{4})'
     emit: {receive: {type: '{type}', from: '{from}', term: '{of}'}}
+  - name: entries refused
+    match: '-->(?<to>[0-9a-f]{4}) append_reply "(?<why>[^"]*)": (?<rest>term=(?<of>\d+) .*result="(?:inconsistency|I/O error)")'
+    emit: {send: {type: append_reply, to: '{to}', term: '{of}', key: '{rest}', verdict: no, detail: '{why}'}}
+  - name: refusal of entries received
+    match: '^<--(?<from>[0-9a-f]{4}) append_reply "(?<why>[^"]*)": (?<rest>term=(?<of>\d+) .*result="(?:inconsistency|I/O error)")'
+    emit: {receive: {type: append_reply, from: '{from}', term: '{of}', key: '{rest}', verdict: no, detail: '{why}'}}
   - name: sent
     match: '-->(?<to>[0-9a-f]{4}) (?<type>\w+)(?: "[^"]*")?: (?<rest>.*)$'
     emit: {send: {type: '{type}', to: '{to}', term: "{rest | find 'term=(\\d+)'}", key: '{rest}'}}

@@ -50,6 +50,14 @@ rules:
     text: recv
     when: {msg.type: request_vote}
     emit: {receive: {type: '{msg.type}', from: '{frm}', term: '{msg.term}', says: {last: ['{msg.last_log_index}', '{msg.last_log_term}']}}}
+  - name: entries refused
+    text: send
+    when: {msg.success: 'false'}
+    emit: {send: {type: '{msg.type}', to: '{to}', key: '{msg}', verdict: no}}
+  - name: refusal of entries received
+    text: recv
+    when: {msg.success: 'false'}
+    emit: {receive: {type: '{msg.type}', from: '{frm}', key: '{msg}', verdict: no}}
   - name: sent
     text: send
     emit: {send: {type: '{msg.type}', to: '{to}', term: '{msg.term}', key: '{msg}'}}

@@ -15,7 +15,7 @@ dialect:
 
 framings:
   - name: log4j
-    regex: '^(?<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}) (?:\[myid:\d*\] )?- (?<level>[A-Z]+) +\[.*:(?<class>[\w$]+)@\d+\] - (?<message>.*)$'
+    regex: '^(?<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}) (?:\[myid:(?<myid>\d*)\] )?- (?<level>[A-Z]+) +\[.*:(?<class>[\w$]+)@\d+\] - (?<message>.*)$'
 
 continuation:
   - '^\s'
@@ -28,6 +28,9 @@ messages:
 identities:
   - {match: '^Starting quorum peer, myid=(?<id>\d+)$', id: '{id}'}
   - {match: '^New election\. My id = +(?<id>\d+)', id: '{id}'}
+  # For logs that begin later.
+  - {match: '^(?:Notification: |Sending Notification: |Connection broken |Received connection request )', id: '{myid}'}
+  - {match: '(?:, my id = |\. myId: )(?<id>\d+)$', id: '{id}'}
 
 rules:
   - name: start

@@ -1,6 +1,19 @@
 import Timelines
 
 extension Session {
+  /// A node may say that it leads a moment before it says in which term: that is one lead.
+  mutating func findTermsOfPromotions() {
+    for node in sequences.indices {
+      let roles = indices(of: .role, on: node)
+      for (first, next) in zip(roles, roles.dropFirst())
+      where drafts[first].term == nil && drafts[next].time - drafts[first].time < Self.minimumSilence
+        && drafts[first][.role] == Role.leader.word && drafts[next][.role] == Role.leader.word
+      {
+        drafts[first].term = drafts[next].term
+      }
+    }
+  }
+
   /// Where a leader or candidate steps down in a line without a term, it has that of the message just received, if that is newer (Raft §5.1).
   /// Later lines without a term keep that one.
   mutating func findTermsOfStepDowns() {
