@@ -89,7 +89,10 @@ extension RunFacts {
       writable[index].stretch.ends = stretch.ends ?? (stretch.isOpen ? nil : edges[1])
     }
     for index in outages.indices { bound(&outages[index].stretch, of: outages[index].node) }
-    for index in cuts.indices { bound(&cuts[index].stretch, of: .network) }
+    for index in cuts.indices {
+      bound(&cuts[index].stretch, of: .network)
+      cuts[index].stretch.mayBeginBeforeLogs = cuts[index].stretch.begins?.lowerBound == .zero
+    }
     let (begun, ended) = (
       Dictionary(grouping: leaderships, by: \.stretch.from), Dictionary(grouping: leaderships, by: \.stretch.to)
     )
@@ -97,6 +100,7 @@ extension RunFacts {
       // It began when the last of them came to lead, and was over when the first gave up.
       let (stretch, leaders) = (overlaps[index].stretch, overlaps[index].leaders)
       overlaps[index].stretch.begins = begun[stretch.from]?.first { leaders.contains($0.node) }?.stretch.begins
+      overlaps[index].stretch.mayBeginBeforeLogs = stretch.from == .zero
       overlaps[index].stretch.ends =
         stretch.isOpen ? nil : ended[stretch.to]?.first { leaders.contains($0.node) }?.stretch.ends
     }
@@ -137,6 +141,26 @@ extension RunFacts {
       let earliest = max(
         writer.stretch.from, lastWrite ?? .zero, max(.zero + Self.longestTimeout, to) - Self.longestTimeout)
       if earliest < to { writable[index].stretch.ends = earliest...to }
+    }
+  }
+}
+
+extension RunFacts {
+  /// A write that is done proves that somebody led, and could commit, after it was asked for: no time without begins earlier.
+  /// O((writes + stretches) × log writes).
+  mutating func narrowBoundsByWrites() {
+    guard isImported, !timeline.boundedEvents.isEmpty else { return }
+    let writes = requests.filter { $0.succeeded && $0.function.map(text) != "read" }
+      .compactMap { request in request.answered.map { (asked: request.at, done: $0.at) } }.sorted { $0.done < $1.done }
+    func narrowed(_ bounds: ClosedRange<Instant>?, around edge: Instant) -> ClosedRange<Instant>? {
+      guard let bounds, let last = writes[..<writes.partitioningIndex(where: { $0.done > edge })].last else {
+        return bounds
+      }
+      return min(max(bounds.lowerBound, last.asked), bounds.upperBound)...bounds.upperBound
+    }
+    for (index, gap) in leaderless.enumerated() { leaderless[index].begins = narrowed(gap.begins, around: gap.from) }
+    for (index, writer) in writable.enumerated() where !writer.stretch.isOpen {
+      writable[index].stretch.ends = narrowed(writer.stretch.ends, around: writer.stretch.to)
     }
   }
 }

@@ -148,6 +148,8 @@ public struct Stretch: Hashable, Sendable {
   public var isLater = false
   /// Whether nothing is known from its end to that of what is seen: then ``ends`` is no upper bound.
   package var mayGoOn = false
+  /// Whether nothing but the first line of the logs bounds its beginning: then ``begins`` is no lower bound.
+  package var mayBeginBeforeLogs = false
   /// Between which instants it began; nil when ``from`` is exact.
   public var begins: ClosedRange<Instant>?
   /// Between which instants it was over; nil when ``to`` is exact. Of an open one: in which it may have been, unnoticed.

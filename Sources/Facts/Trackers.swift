@@ -213,6 +213,7 @@ struct Trackers {
       )
     }
     facts.boundReplacedWriters()
+    facts.narrowBoundsByWrites()
     lies?.finish()
     if let lies {
       (facts.liars, facts.equivocations) = (lies.liars, lies.equivocations)

@@ -346,7 +346,8 @@ enum NaiveMeasures {
         return Set((up.count > 1 ? up : all).map { run.copy(of: key, on: $0, at: run.end)?.number("version") }).count
           == 1
       }
-      return run.divergences.last?.to == run.end && lengths.last == lengths.max() && !isOfDown
+      let matters = lengths.last == lengths.max() || 10 * (lengths.last ?? 0) >= lengths.reduce(0, +)
+      return run.divergences.last?.to == run.end && matters && !isOfDown
     }
     guard wantsLeader(run) else { return false }
     let lengths = leaderless(in: run)

@@ -67,7 +67,7 @@ extension RunFacts {
     let awaited = awaitedRequests
     return spans.map { span in
       func begins(_ stretch: Stretch) -> Bool { span.from <= stretch.from && stretch.from <= span.to }
-      var incident = Incident(stretch: span)
+      var incident = Incident(stretch: span.length == .zero ? withDoubtOfFall(span) : span)
       incident.outages = outages.filter { begins($0.stretch) }
       incident.cuts = cuts.filter { begins($0.stretch) }
       (incident.stalls, incident.voters) = (leaderStalls.filter { begins($0.stretch) }, voters(at: span.from))
@@ -89,6 +89,17 @@ extension RunFacts {
       else { return nil }
       return Stretch(from: min(old.stretch.to, new.stretch.from), to: new.stretch.from)
     }
+  }
+
+  /// An instant at which a leader without a log is replaced, with the time in which it may have fallen.
+  private func withDoubtOfFall(_ instant: Stretch) -> Stretch {
+    guard let old = leaderships.last(where: { $0.ending == .unseen && $0.stretch.covers(instant.from) }) else {
+      return instant
+    }
+    let doubt = writable.last { $0.node == old.node && $0.term == old.term }?.stretch.ends ?? old.stretch.ends
+    var fall = instant
+    fall.begins = doubt.flatMap { $0.lowerBound < fall.from ? $0.lowerBound...fall.from : nil }
+    return fall
   }
 
   /// The part of the run from before its first incident until after the last, with the author's notes that lie near; nil without any incident.

@@ -5,7 +5,8 @@ import Timelines
 package enum OpenEnd: Sendable {
   /// In the longest time in which the running replicas of a store differ, nobody leads, or one of several groups cannot commit.
   ///
-  /// A shorter one does not count: in a run with many of them, some end falls into one by chance.
+  /// A shorter one does not count: in a run with many of them, some end falls into one by chance. The time apart is a sum, though: there a tenth
+  /// of it does.
   case unfinished
   /// In any time without a leader.
   case stillLeaderless
@@ -60,7 +61,9 @@ extension RunFacts {
       return stretches.allSatisfy { $0.length <= last.length }
     }
     if let replication = contentsOfReplicas() {
-      return endsInLongest(replication.divergences.map(\.stretch)) && agreementOfRunning(in: replication) == nil
+      let apart = replication.divergences.map(\.stretch)
+      let weighs = apart.last.map { $0.isOpen && $0.length * 10 >= apart.reduce(.zero) { $0 + $1.length } } ?? false
+      return (weighs || endsInLongest(apart)) && agreementOfRunning(in: replication) == nil
     }
     if let gaps = groupHistory?.gaps {
       return gaps.contains { gap in gap.to == end && gaps.allSatisfy { $0.length <= gap.length } }

@@ -52,6 +52,13 @@ extension RunFacts {
     return CatchUp(node: last.node, key: last.label, at: last.time)
   }
 
+  /// The write that the last replica has waited for, where that came after `instant`: then the time from there is not all the doing of a fault.
+  package func write(prolonging divergence: Replication.Divergence?, after instant: Instant) -> Replication.ClientWrite?
+  {
+    guard let last = divergence.flatMap(catchUp) else { return nil }
+    return replication?.writes.last { $0.key == last.key && instant < $0.at && $0.at < last.at }
+  }
+
   /// Nil where neither a cut nor an outage ends while they differ.
   package func reconvergence(ending divergence: Replication.Divergence) -> Reconvergence? {
     guard let last = catchUp(ending: divergence) else { return nil }
