@@ -2,7 +2,7 @@ import StrictYAML
 import Timelines
 
 extension DialectReader {
-  static let machineKeys = ["when", "tells", "each", "stored", "nouns", "states", "ways"]
+  static let machineKeys = ["when", "setting", "tells", "each", "stored", "nouns", "states", "ways"]
   static let stateKeys = ["state", "role", "word", "look", "when", "enters"]
   static let stageKeys = stateKeys + ["with", "stored"]
   static let wayKeys = ["from", "to", "cause", "unless"]
@@ -29,6 +29,7 @@ extension DialectReader {
     {
       machine.condition = condition
     }
+    if let node = map["setting"] { machine.setting = try setting(node) }
     machine.subject = try choice(map, "each", of: StateMachine.Subject.allCases.map(\.rawValue))
       .flatMap(StateMachine.Subject.init)
     machine.isStored = try map.flag("stored")
@@ -40,6 +41,12 @@ extension DialectReader {
     for item in try map.list("ways") { machine.ways.append(try way(item, machine, dialect)) }
     machine.tale = try tale(map, machine)
     return machine
+  }
+
+  private func setting(_ node: Node) throws(DialectError) -> Header.Parameter {
+    let parts = (node.text ?? "").split(separator: "=", maxSplits: 1).map(String.init)
+    guard parts.count == 2 else { throw error(node, "no setting with a value", "one such as strategy=direct-mail") }
+    return Header.Parameter(key: parts[0], value: parts[1])
   }
 
   /// The states of a machine that is only drawn along lanes, or `none`.

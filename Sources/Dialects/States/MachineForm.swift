@@ -38,6 +38,8 @@ public struct MachineForm: Hashable, Sendable {
 
   /// Which runs have this machine; a dialect may have several, of which the first that fits is taken.
   public var condition = Condition.always
+  /// A setting that such a run has to have, too.
+  var setting: Header.Parameter?
   /// Nil where the headline only counts the ways that were taken.
   public var tale: StateTale?
   /// See ``StateMachine/subject``.
@@ -59,7 +61,8 @@ public struct MachineForm: Hashable, Sendable {
 
   /// Whether the run is one that the machine is for. O(events) at most.
   func fits(_ timeline: Timeline) -> Bool {
-    switch condition {
+    if let setting, !timeline.header.settings.contains(setting) { return false }
+    return switch condition {
     case .always: true
     case .roles: timeline.events.contains { $0.kind == .state && $0.role != .member && $0.role != .unknown }
     case .states: timeline.events.contains { $0.kind == .state }
