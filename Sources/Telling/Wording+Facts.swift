@@ -195,7 +195,7 @@ extension Wording {
     let told = stretches.reduce(Elapsed.zero) { $0 + $1.length }
     let least = stretches.reduce(Elapsed.zero) { $0 + $1.lengths.lowerBound }
     let most = stretches.reduce(Elapsed.zero) { $0 + $1.lengths.upperBound }
-    if stretches.contains(where: { $0.isEarlier || $0.isLater || $0.mayGoOn }) {
+    if stretches.contains(where: { $0.isEarlier || $0.isLater || $0.mayGoOn || $0.mayBeginBeforeLogs }) {
       return least == .zero && told > .zero ? "an unknown time" : "at least \(least)"
     }
     // What may have begun with the logs may have begun before them.

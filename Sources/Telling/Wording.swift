@@ -124,6 +124,13 @@ package struct Wording {
     return short
   }
 
+  /// "between 3 s and 4 s"; "by 4 s, perhaps before the logs begin" where nothing bounds it but their first line.
+  func sometime(in bounds: ClosedRange<Instant>) -> String {
+    bounds.lowerBound == .zero
+      ? "by \(instant(bounds.upperBound)), perhaps before the logs begin"
+      : "between \(instant(bounds.lowerBound)) and \(instant(bounds.upperBound))"
+  }
+
   /// "no leader"; "no leader known" where one may have led.
   var noLeader: String { "no \(leader.one)\(isLeaderUntold ? " known" : "")" }
 

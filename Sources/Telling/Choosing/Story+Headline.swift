@@ -54,6 +54,12 @@ extension Story {
     {
       return (remark, title)
     }
+    // Logs that begin late may have a change of members, and no lesson.
+    if facts.isImported, let remark = weightiestRemark(where: { $0 is MembersChange }),
+      let title = remark.title(in: words)
+    {
+      return (remark, title)
+    }
     return (messagesCounted, plainCount)
   }
 

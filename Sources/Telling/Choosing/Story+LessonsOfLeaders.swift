@@ -49,7 +49,7 @@ extension Story {
     // That news of an election needs a moment is no lesson where leaders come and go.
     if facts.leaderships.count > 2, !isLasting(overlap) { return nil }
     let elected = facts.leaderships.first {
-      $0.node == overlap.leaders.last && $0.stretch.from == overlap.stretch.from && !$0.stretch.isEarlier
+      $0.node == overlap.leaders.last && $0.stretch.from == overlap.stretch.from && !$0.stretch.isFromStart
     }
     return elected.flatMap { replacement(by: $0, after: overlap) } ?? StillLeads(overlap: overlap, elected: elected)
   }

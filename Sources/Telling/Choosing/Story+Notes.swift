@@ -13,7 +13,9 @@ extension Story {
   }
 
   func noteAccount() -> [any Description] {
-    toldNotes.map(NoteListed.init) + (moreNotes.isEmpty ? [] : [MoreNotes(notes: moreNotes)])
+    let more = Array(facts.notes.dropFirst(AuthorsNote.mostDescribed))
+    return facts.notes.prefix(AuthorsNote.mostDescribed).map(NoteListed.init)
+      + (more.isEmpty ? [] : [MoreNotes(notes: more)])
   }
 }
 

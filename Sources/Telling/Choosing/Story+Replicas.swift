@@ -38,7 +38,10 @@ extension Story {
       return StillDiffer(
         divergence: last, keys: keys, isCut: facts.cuts.contains { $0.stretch.isOpen && $0.lost > 0 })
     }
-    if let reunion { return SidesReunite(reunion: reunion, conflict: openConflict(after: reunion, store)) }
+    if let reunion {
+      let write = facts.write(prolonging: reunion.divergence, after: reunion.cut.stretch.to)
+      return SidesReunite(reunion: reunion, conflict: openConflict(after: reunion, store), laterWrite: write)
+    }
     if last.stretch.isOpen { return nil }
     if let exchange = store.busiestTreeExchange, exchange.isComplete {
       return HashesFind(exchange: exchange, isOneWay: facts.onlySender(in: exchange) != nil)

@@ -88,6 +88,7 @@ enum TableLesson {
     }
     guard areClose(rows, at: 500, percent: 10) else {
       guard isBelow(low.statistics, high.statistics) else { return MediansSpan(rows: rows) }
+      if let pair = likeForLike(rows) { return pair }
       let isTied = rows.count { $0.statistics.median == low.statistics.median } > 1
       return MediansApart(least: low, most: high, isLeastShared: isTied)
     }
@@ -100,6 +101,18 @@ enum TableLesson {
       isBelow(best.statistics, worst.statistics, at: 950)
     else { return MediansSpan(rows: rows) }
     return TailsApart(best: best, worst: worst)
+  }
+
+  /// Where several settings vary: the two rows that lie farthest apart among those that differ in one. The least and the most of all may differ in two, and
+  /// one would be praised for what the other does.
+  private static func likeForLike(_ rows: [Distribution]) -> OneSettingApart? {
+    func ratio(_ pair: OneSettingApart) -> Double {
+      Double(pair.most.statistics.median ?? 0) / Double(max(pair.least.statistics.median ?? 0, 1))
+    }
+    let pairs = rows.flatMap { low in rows.compactMap { OneSettingApart(least: low, most: $0) } }
+      .filter { ratio($0) >= 1.1 && isBelow($0.least.statistics, $0.most.statistics) }
+    // What is varied first is what is asked about.
+    return pairs.max { ($1.place, ratio($0)) < ($0.place, ratio($1)) }
   }
 
   /// Whether the runs are enough to know their median within a factor of two: a few may be alike by chance.

@@ -97,8 +97,11 @@ extension AlignedRun {
       begun.map { election.start <= $0 } ?? (election.start - zero <= at && election.term <= leadership.term)
     }
     let zeros = facts.faults.flatMap { [$0.start, $0.finish] }.filter { $0.at == zero && zero > .zero }
+    let isReplaced = leads.contains { $0.node != leadership.node && $0.stretch.from >= leadership.stretch.to }
     let end = EndsWithLeader(
-      leadership: leadership, at: instant(at, facts), elections: Count("elections so far", tried),
+      leadership: leadership, at: instant(at, facts),
+      until: isReplaced ? instant(leadership.stretch.to - Instant.zero, facts) : nil,
+      elections: Count("elections so far", tried),
       zero: zeros.first?.bounds.map { ($0.lowerBound - zero)...($0.upperBound - zero) })
     return Outcome(at: at, node: leadership.node, words: end.told(in: words))
   }
@@ -108,6 +111,8 @@ extension AlignedRun {
 private struct EndsWithLeader: Sentence {
   let leadership: Leadership
   let at: AxisInstant
+  /// Where another node leads afterwards: these words would else be taken for how the run ends.
+  let until: AxisInstant?
   let elections: Count
   /// Where on the axis the fault may lie from which it counts; nil where that is exact.
   let zero: ClosedRange<Elapsed>?
@@ -122,7 +127,7 @@ private struct EndsWithLeader: Sentence {
     if let bounds = leadership.stretch.begins, (bounds.upperBound - leadership.stretch.from) * 10 > at.at {
       return "\(words.lead.one) between \(max(.zero, bounds.lowerBound)) and \(bounds.upperBound)\(election)"
     }
-    return "\(words.lead.one) at \(at.text)\(election)"
+    return "\(words.lead.one) \(until.map { "from \(at.text) to \($0.text)" } ?? "at \(at.text)")\(election)"
   }
 }
 

@@ -184,7 +184,7 @@ package struct ConvergenceTelling {
       // The time since a heal says nothing while a later fault keeps them apart.
       if let after, after.stretch.from != reunite.reunion.cut.stretch.to { return AgreeAfterFault(after: after) }
       // What stays in conflict is hatched, and has a remark.
-      return SidesReunite(reunion: reunite.reunion, conflict: nil)
+      return SidesReunite(reunion: reunite.reunion, conflict: nil, laterWrite: reunite.laterWrite)
     }
     if let lost = usual as? WritesLost, lost.reunion == nil, !lost.losses.contains(where: \.winner.isEmpty) {
       return LostToRivals(losses: lost.losses)

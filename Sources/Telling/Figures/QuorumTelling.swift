@@ -26,6 +26,7 @@ package struct QuorumTelling {
   package let rowsAfterFaults: [Int]
   /// By node: when it is known to be down. Only looked up.
   private let outages: [NodeID: [Outage]]
+  private let cuts: [Cut]
   private let nodes: Count
   private let lesson: any Headline
   private let notes: [any Remark]
@@ -43,6 +44,7 @@ package struct QuorumTelling {
     }
     outages = Dictionary(
       grouping: (whole ?? facts).outages.filter { $0.isDown && $0.provenance == .logged }, by: \.node)
+    cuts = (whole ?? facts).cuts.filter { $0.provenance == .logged }
     stale = facts.stale(among: rows)
     let accesses = ReadsAndWrites(rows, stale: stale)
     self.accesses = accesses
@@ -155,6 +157,13 @@ package struct QuorumTelling {
   /// Whether a node is down when a quorum is complete; of a row that stands for several, from the first to the last.
   package func isDown(_ node: NodeID, for quorum: Quorum) -> Bool {
     outages[node]?.contains { $0.stretch.from < quorum.at && $0.stretch.holds(at: quorum.until) } == true
+  }
+
+  /// Whether a cut keeps the decider from asking a node by then: a yes that it gives after the heal is not one that came late.
+  package func isCutOff(_ node: NodeID, for quorum: Quorum) -> Bool {
+    cuts.contains {
+      $0.stretch.from < quorum.at && $0.stretch.holds(at: quorum.until) && $0.separates(quorum.decider, from: node)
+    }
   }
 
   /// "began before 9 ended", of a read that need not meet that write of its key.

@@ -109,7 +109,7 @@ package struct LogEvidence {
       case .heal: "Inferred from new contact"
       default: "Inferred"
       }
-    return "\(why): between \(words.instant(bounds.lowerBound)) and \(words.instant(bounds.upperBound))."
+    return "\(why): \(words.sometime(in: bounds))."
   }
 
   /// The line right before the one in which a leader steps down, where that gives the reason: a message, or words of its own.

@@ -4,6 +4,8 @@ import Timelines
 extension AuthorsNote {
   /// So many are told one by one, beside all other remarks.
   static let mostTold = 9
+  /// So many stand in the description of a picture, which has room for those that its margin has not.
+  static let mostDescribed = 100
 
   /// "Note on A", "Note".
   fileprivate func heading(in words: Wording) -> String { node.map { "Note on \(words.name($0))" } ?? "Note" }

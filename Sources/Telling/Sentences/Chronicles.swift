@@ -209,26 +209,29 @@ struct HealEndsLead: Remark {
   let awakening: Awakening
 
   func told(in words: Wording) -> Prose {
-    let name = words.name(awakening.old.node)
-    let why = awakening.learnsTerm ? "learns of a newer \(words.era.one), and " : ""
-    let who = awakening.refusal.map { "\(words.name($0.source)) refuses \(name), which" } ?? name
-    let (cut, end) = (awakening.cut, awakening.old.stretch)
-    let since = Stretch(cut.stretch.finish, end.finish)
-    let news =
-      awakening.isByMinority
-      ? "a higher \(words.era.one) from behind the cut deposes \(name)" : "\(who) \(why)steps down"
-    // The remark stands where the lead ends, which may be long after the heal.
-    let delay = Wording.capitalised(Wording.delay(since))
-    let (heal, rest) =
-      since.length == .zero
-      ? (words.healed(cut), awakening.isByMinority ? Wording.capitalised(news) : news)
-      : words.cuts(outlasting: cut).isEmpty
-        ? ("\(delay) after \(words.heal(of: cut, before: end.to)),", news)
-        : (words.healed(cut), "\(delay) later \(news)")
+    let (heal, rest) = parts(in: words)
     guard let next = awakening.next else { return say("", heal, " \(rest).") }
     let leads = next.node == awakening.old.node ? "it" : words.name(next.node)
     return say(
       "", heal, " \(rest); then ", "\(leads) \(words.lead.one)\(words.era("", next.term))", ".")
+  }
+
+  /// The remark stands where the lead ends, which may be long after the heal.
+  private func parts(in words: Wording) -> (heal: String, rest: String) {
+    let (cut, end, news) = (awakening.cut, awakening.old.stretch, news(in: words))
+    let since = Stretch(cut.stretch.finish, end.finish)
+    if since.length == .zero { return (words.healed(cut), awakening.isByMinority ? Wording.capitalised(news) : news) }
+    let delay = Wording.capitalised(Wording.delay(since))
+    // That other cuts go on needs a sentence of its own.
+    guard words.cuts(outlasting: cut).isEmpty else { return (words.healed(cut), "\(delay) later \(news)") }
+    return ("\(delay) after \(words.heal(of: cut, before: end.to)),", news)
+  }
+
+  private func news(in words: Wording) -> String {
+    let name = words.name(awakening.old.node)
+    if awakening.isByMinority { return "a higher \(words.era.one) from behind the cut deposes \(name)" }
+    let who = awakening.refusal.map { "\(words.name($0.source)) refuses \(name), which" } ?? name
+    return "\(who) \(awakening.learnsTerm ? "learns of a newer \(words.era.one), and " : "")steps down"
   }
 }
 

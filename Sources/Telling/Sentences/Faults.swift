@@ -121,6 +121,7 @@ struct Healed: Remark {
     let subject =
       isReplaced || words.cuts(outlasting: cut).isEmpty || cut.provenance != .logged
       ? "The \(words.ordinal(place))cut" : "It"
+    if cut.stretch.mayBeginBeforeLogs, cut.stretch.lengths.lowerBound == .zero { return say("", end, "") }
     return say("", end, " \(subject) lasted \(Wording.length(of: cut.stretch)).")
   }
 }

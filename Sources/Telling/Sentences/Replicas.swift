@@ -189,6 +189,8 @@ struct SidesReunite: Headline {
   let reunion: Reunion
   /// The first conflict that was open when all agreed.
   let conflict: Replication.WriteConflict?
+  /// What all have waited for in the end, where that was written after the heal.
+  let laterWrite: Replication.ClientWrite?
 
   func wordings(in words: Wording) -> [String] {
     let count = reunion.sides.count
@@ -197,6 +199,12 @@ struct SidesReunite: Headline {
     let which = reunion.isOnlyHeal ? "" : " at \(words.instant(reunion.cut.stretch.to))"
     let after = "\(divergence.stretch.to - reunion.cut.stretch.to) after the heal\(which)"
     let open = conflict.map { ", with \(words.text($0.key, limit: 12)) in conflict" } ?? ""
+    if let laterWrite {
+      let delay = divergence.stretch.to - laterWrite.at
+      return [
+        "All agree \(after), \(delay) after a later write\(open)", "All agree \(delay) after a late write\(open)",
+      ]
+    }
     return ["\(sides) take writes; \(after) all agree\(open)", "All agree \(after)\(open)", "All agree again \(after)"]
   }
 }

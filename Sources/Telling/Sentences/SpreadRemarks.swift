@@ -116,14 +116,18 @@ struct SpreadRemarks: Sentence {
   private func unreachedRemark(_ words: Wording) -> Prose? {
     let missed = spread.unreached.count
     guard missed > 0, spread.reached > 0 else { return nil }
+    // Who has heard another version does not know either, and is not counted here.
+    let lacks =
+      spread.misled.isEmpty
+      ? "\(missed == 1 ? "does" : "do") not know" : "\(missed == 1 ? "has" : "have") heard nothing"
     if let time = spread.seenUntil {
       return say(
-        "", Wording.capitalised("\(Wording.word(missed)) \(missed == 1 ? "does" : "do") not know"),
+        "", Wording.capitalised("\(Wording.word(missed)) \(lacks)"),
         " by \(words.instant(time)).")
     }
     let verb =
       spread.isFinal
-      ? "never \(missed == 1 ? "hears" : "hear")" : "\(missed == 1 ? "does" : "do") not know when the run ends"
+      ? "never \(missed == 1 ? "hears" : "hear")" : "\(lacks) when the run ends"
     let who = Wording.capitalised("\(Wording.word(missed)) \(verb)")
     let named = missed <= 6 ? words.names(spread.unreached) : nil
     let alive = spread.unreachedAlive.count

@@ -150,6 +150,32 @@ struct MediansApart: TableSentence {
   }
 }
 
+/// "Fewer bytes with comparison merkle: 7,507, not 72,183 (preload 1000)": two rows that have all settings but one in common.
+struct OneSettingApart: TableSentence {
+  let least: Distribution
+  let most: Distribution
+
+  /// Nil unless both have several settings, and differ in just one.
+  init?(least: Distribution, most: Distribution) {
+    (self.least, self.most) = (least, most)
+    guard least.settings.count == most.settings.count, least.settings.count > 1, differing.count == 1 else {
+      return nil
+    }
+  }
+
+  private var differing: [(least: String, most: String)] { zip(least.settings, most.settings).filter { $0 != $1 } }
+  /// Of that setting among all.
+  var place: Int { zip(least.settings, most.settings).prefix { $0 == $1 }.count }
+
+  var wordings: [String] {
+    guard let low = least.statistics.median, let high = most.statistics.median else { return [] }
+    let (measure, own) = (least.measure, differing[0])
+    let common = least.settings.filter { $0 != own.least }.joined(separator: ", ")
+    return MeasureWords(measure).lessons(least: (own.least, measure.text(low)), most: (own.most, measure.text(high)))
+      .map { "\($0) (\(common))" }
+  }
+}
+
 /// "Slow runs are slower with pre-vote off: 480 ms, not 212 ms": the 95 % quantiles, where medians are close.
 struct TailsApart: TableSentence {
   let best: Distribution
@@ -196,4 +222,9 @@ extension [Distribution] {
     guard let measure = first?.measure, let low = medians.min(), let high = medians.max() else { return nil }
     return MeasureWords(measure).brief(from: measure.text(low), to: measure.text(high))
   }
+}
+
+extension Distribution {
+  /// The parts of its label, see ``Wording/settings(_:)``.
+  fileprivate var settings: [String] { label.split(separator: ", ").map(String.init) }
 }

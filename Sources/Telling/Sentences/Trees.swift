@@ -69,7 +69,8 @@ struct RecordsCrossed: Remark {
 
   func told(in words: Wording) -> Prose {
     let (records, keys) = (exchange.crossed.count, exchange.keys)
-    let few = isNamed || keys.count > 6 ? "" : ": \(Wording.join(keys.map { words.text($0, limit: 16) }))"
+    let names = keys.prefix(keys.count > 6 ? 3 : 6).map { words.text($0, limit: 16) }
+    let few = isNamed ? "" : ": \(Wording.join(names + (keys.count > 6 ? ["more"] : [])))"
     let share = exchange.news == records ? "all" : Wording.word(ofThem: exchange.news)
     let news = records == 1 ? "which was \(exchange.news == 1 ? "" : "no ")news" : "\(share) of them news"
     let cost = "\(Wording.count(exchange.messages.count, "message")), \(Wording.digits(exchange.bytes)) bytes"

@@ -124,7 +124,8 @@ struct StatesChange: StateSentence {
     guard let most, let from = most.from else {
       return "No node changes its state" + (hasFalls ? " while it runs" : "")
     }
-    let opening = Wording.capitalised(Wording.count(changes.number, "change")) + " of state"
+    let opening =
+      Wording.capitalised(Wording.count(changes.number, "change")) + " of state" + (hasFalls ? " while running" : "")
     let way = "from “\(from)” to “\(most.to)”"
     if changes.number == 1 { return "\(opening), \(way)" }
     return "\(opening), \(most.times == changes.number ? "all" : "\(Wording.word(most.times)) of them") \(way)"
