@@ -251,6 +251,8 @@ struct KeyBlocks {
   /// The row of the `key` of a remark; without one, the first in which something changes at its instant.
   func row(of callout: Callout, key: String?) -> Int? {
     if let key { return rows.firstIndex { $0.title == key } }
+    // A note on a replica points at its first row.
+    if callout.isAuthors, let node = callout.node { return rows.firstIndex { order(in: $0).contains(node) } }
     return rows.firstIndex { row in
       order.contains { node in
         (callout.node ?? node) == node && row.changes[Int(node.index)]?.contains { $0.at == callout.at } == true

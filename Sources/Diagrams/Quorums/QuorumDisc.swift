@@ -27,7 +27,9 @@ enum QuorumDisc: CaseIterable {
     if node == words.refuser { return .refuser }
     if node == quorum.decider { return .coordinator }
     if quorum.access?.holders.contains(node) != false, words.isDown(node, for: quorum) { return .down }
-    return (quorum.access?.holders ?? quorum.late).contains(node) ? .late : .outside
+    let isLate =
+      quorum.access?.holders.contains(node) ?? (quorum.late.contains(node) && !words.isCutOff(node, for: quorum))
+    return isLate ? .late : .outside
   }
 
   /// Among too many nodes for discs: the more it had to say, the taller.

@@ -44,6 +44,9 @@ struct ArrowLayouter {
   var air = 1.0
   /// By step of a sender: the lanes at which its upright broadcast arrives. It has no gap there, or it would seem to be passed on.
   var served: [NodeStep: [NodeID]] = [:]
+  var nudges = Nudges()
+  /// Narrower than ribbons, along lanes.
+  var bands: [Rect] = []
 
   /// All arrows with their crosses placed, the routine first and the rare last, so that the rare lies on top.
   func layouts(of arrows: [Arrow]) -> [ArrowLayout] {
@@ -78,7 +81,7 @@ struct ArrowLayouter {
     // Where lanes stand close, something of the line remains.
     let room = max(abs(to - from) / 2 - 4, 0)
     func end(_ instant: Instant, _ node: NodeID, _ across: Double, _ way: Double) -> Point {
-      let along = axes.time.extrapolated(instant)
+      let along = axes.time.extrapolated(instant) + nudges[arrow]
       // A line that began under the next lane would seem to come from there.
       let next = axes.positions.map { way * ($0 - across) }.filter { $0 > 0 }.min() ?? .infinity
       let offset = min(reach(of: node, along, way), room, max(next - Self.clearOfNextLane, next / 2))
@@ -298,7 +301,12 @@ struct ArrowLayouter {
     let isOffPage = along < axes.time.start || along > end
     let meetsRibbon =
       isOffPage ? lanes[node]?.stretches.contains(where: \.condition.isRibbon) ?? false : isOverRibbon(point, node)
-    return max(edges.max() ?? 0, meetsRibbon ? ribbon + 0.6 : 0.8) + 0.4 * air
+    return max(edges.max() ?? 0, meetsRibbon ? ribbon + 0.6 : 0.8, halfOfBand(at: point) + 0.6) + 0.4 * air
+  }
+
+  /// Zero where none lies at that point of a lane.
+  private func halfOfBand(at point: Point) -> Double {
+    bands.first { $0.distance(to: point) < 0.5 }.map { (axes.orientation == .down ? $0.width : $0.height) / 2 } ?? 0
   }
 
   private func isOverRibbon(_ point: Point, _ node: NodeID) -> Bool {
@@ -375,6 +383,7 @@ struct ArrowLayouter {
         return (axes.orientation == .down ? rect.width : rect.height) / 2 + (axes.hasManyLanes ? 4 : 8)
       }
     }
-    return isOverRibbon(point, node) ? ribbon + Metrics.tunnel * air : 1 + (Metrics.tunnel + 2) * air
+    if isOverRibbon(point, node) { return ribbon + Metrics.tunnel * air }
+    return max(1 + (Metrics.tunnel + 2) * air, halfOfBand(at: point) + Metrics.tunnel * air)
   }
 }

@@ -89,7 +89,8 @@ struct DecisiveArrows {
       return victory.decidingVoter == arrow.source && victory.at - arrow.end <= story.facts.tolerance
         ? .electing : .counted
     case .yes: return isAtVictory(arrow) ? .idle : .consent
-    case .no: return victory == nil && !isAtVictory(arrow) ? .refusal : .idle
+    // What a leader is refused are entries, which it sends again.
+    case .no: return victory == nil && !isAtVictory(arrow) && !story.findsElected(arrow) ? .refusal : .idle
     case .ask where isRebuffed(arrow): return .rebuffed
     case .ask:
       return victory == nil && !isAtVictory(arrow) && (arrow.fate == .received || arrow.isLost) ? .request : .idle

@@ -109,7 +109,7 @@ struct GistStrip {
     let told = Set(lasts.filter { ![.yes, .ok, .ask].contains($0.messageClass) }.map(\.message))
     let parts = zooms.flatMap { $0.parts(under: overview.time) }
     let period = Double(overview.story.heartbeatPeriod?.microseconds ?? 0) * overview.time.scale
-    let isComb = zooms[0].abdication != nil && period < narrowestComb
+    let isComb = zooms[0].abdication == nil ? period > 0 && period < narrowestComb / 2 : period < narrowestComb
     // A leader whose crosses broke off would seem to fall silent. Where it can commit, they say little: all or none.
     let spared = arrows.filter { arrow in
       arrow.messageClass == .append && stopped.contains(arrow.message) && overview.story.isOfLeaderInPower(arrow)

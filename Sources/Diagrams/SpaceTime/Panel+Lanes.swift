@@ -1,4 +1,5 @@
 import Dialects
+import Facts
 import Scenes
 import Timelines
 
@@ -220,7 +221,8 @@ extension Panel {
     let across = axes.across(node)
     drawLine(node, from, to, width: 1.6, dash: [7, 4], Tag(.lane, node: name, style: "paused"), on: &canvas)
     // One that began before the page has no sign on it.
-    guard to - from > 6 || style.isOfPostMortem && !story.hasManyFaults, stretch.from > story.from else { return }
+    let isRare = style.isOfPostMortem ? !story.hasManyFaults : story.facts.outages.count { $0.kind == .pause } <= 4
+    guard to - from > 6 || isRare, stretch.from > story.from else { return }
     // The sign stands on the end of a ribbon.
     let patch = axes.rect(along: from - 3, from + 8, across: across - 8.5, across + 8.5)
     canvas.fill(.rect(patch), style.paper, Tag(.halo), in: .mark)

@@ -11,6 +11,7 @@ extension Panel {
     guard let first = mark.words.first, !stageSays(mark) else { return [] }
     if let defeat = words(ofDefeat: mark, saying: first) { return defeat }
     if isStale(mark) { return words(ofAnswer: mark, saying: "\(first), stale") + ["\(first): stale"] + mark.words }
+    if repeatsRequest(mark) { return ["ok"] }
     if let wait = longWait(before: mark) { return ["\(first), waited \(wait)", "\(first), waited"] + mark.words }
     // The answer to the client and the broadcast of that step both say what is decided.
     if story.hub != nil, mark.kind == .decision, marks.contains(where: { $0.outside != nil && $0.at == mark.at }) {
@@ -40,6 +41,12 @@ extension Panel {
     case .decision where first.contains(" ") && marks.contains { $0.outside != nil && $0.at == mark.at }: return [first]
     default: return mark.words
     }
+  }
+
+  /// A log has one line for a request and its answer, and so the same words for both.
+  private func repeatsRequest(_ mark: MarkLayout) -> Bool {
+    story.facts.isImported && mark.kind == .response(succeeded: true)
+      && marks.contains { $0.kind == .request && $0.node == mark.node && $0.words.first == mark.words.first }
   }
 
   func isRead(answeredAt instant: Instant) -> Bool {

@@ -11,12 +11,15 @@ extension Panel {
       let (first, last) = (axes.time.windows.first?.from ?? .zero, axes.time.windows.last?.to ?? .zero)
       return first <= instant && instant <= last
     }
+    let nudges = Nudges(of: arrows.map(\.arrow), in: story, on: axes)
     for arrow in arrows.map(\.arrow) {
+      let nudge = axes.point(along: nudges[arrow], across: 0)
       if arrow.fate != .unsent, isSeen(arrow.start) {
-        truth.ends.append(.init(message: arrow.message, isArrival: false, place: axes.point(arrow.start, arrow.source)))
+        truth.ends.append(
+          .init(message: arrow.message, isArrival: false, place: axes.point(arrow.start, arrow.source) + nudge))
       }
       if arrow.fate == .received || arrow.fate == .unsent, isSeen(arrow.landing) {
-        let place = axes.point(arrow.landing, arrow.target)
+        let place = axes.point(arrow.landing, arrow.target) + nudge
         truth.ends.append(.init(message: arrow.message, isArrival: true, place: place, waits: arrow.wait > .zero))
       }
     }

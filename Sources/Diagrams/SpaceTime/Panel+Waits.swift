@@ -24,7 +24,9 @@ extension Panel {
   }
 
   /// Along the lanes of a story, a strip or a gist, from where a node is prepared to where it learns the decision, while it is up.
-  var preparedBands: [Rect] {
+  var preparedBands: [Rect] { Self.preparedBands(story, axes, style) }
+
+  static func preparedBands(_ story: DrawnRun, _ axes: Axes, _ style: Style) -> [Rect] {
     guard axes.orientation == .down || story.showsGist || !style.hasBars, story.hasOnlyVotes,
       let transaction = story.facts.transaction
     else { return [] }

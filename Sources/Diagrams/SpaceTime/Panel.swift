@@ -143,7 +143,10 @@ struct Panel {
       uniqueKeysWithValues: axes.lanes.map { ($0, Lane($0, in: story, on: axes.time, tellsPower: tellsPower)) }
     )
     .mapValues { $0.keeping(style, beside: arrows, in: story).staged(stages.filter(story.hasRibbon), on: axes.time) }
-    .mapValues { style.isOfPostMortem && story.facts.isImported ? $0.withDoubts(in: story, on: axes.time) : $0 }
+    .mapValues {
+      axes.orientation == .right && story.facts.isImported
+        ? $0.withDoubts(in: story, on: axes.time, ofFaults: style.isOfPostMortem) : $0
+    }
     self.lanes = lanes
     walls = Panel.walls(story, axes)
     let terms = axes.lanes.flatMap { node in lanes[node].map { PillRow($0, story, axes, style, canvas).layouts } ?? [] }
@@ -158,6 +161,9 @@ struct Panel {
       axes: axes, lanes: lanes, walls: walls, cuts: story.facts.cuts, pills: pills, marks: marks, ribbon: style.ribbon,
       end: axes.time.end, dropsFragments: axes.orientation == .right && !style.isOverview,
       air: axes.lanes.count > 5 ? 0.35 : axes.hasManyLanes ? 0.55 : 1)
+    (layouter.nudges, layouter.bands) = (
+      Nudges(of: arrows, in: story, on: axes), Self.preparedBands(story, axes, style)
+    )
     if story.isChronicle {
       layouter.served = Dictionary(grouping: arrows, by: \.departure).mapValues { $0.map(\.target) }
     }
@@ -306,12 +312,11 @@ extension Panel {
         guard story.hasWall(of: cut, among: axes.lanes, after: index) else { return nil }
         let middle = axes.middle(after: index)
         let half = Metrics.rightWall / 2
+        let (begins, ends) = axes.orientation == .right ? (cut.stretch.begins, cut.stretch.ends) : (nil, nil)
         return Wall(
           cut: cut.partition, lane: index, from: cut.stretch.from, to: cut.stretch.to, along: from...max(to, from + 1),
           across: (middle - half)...(middle + half), words: words(cut, story), isInferred: cut.provenance != .logged,
-          earliestStart: story.showsDecisive ? cut.stretch.begins?.lowerBound : nil,
-          latestStart: story.showsDecisive ? cut.stretch.begins?.upperBound : nil,
-          earliestEnd: story.showsDecisive ? cut.stretch.ends?.lowerBound : nil)
+          earliestStart: begins?.lowerBound, latestStart: begins?.upperBound, earliestEnd: ends?.lowerBound)
       }
     }
   }

@@ -6,7 +6,7 @@ import Timelines
 /// The discs of remarks at the very places of which they tell, each on a short stem, or level with it and with a beak.
 ///
 /// Among many lanes a disc at the edge of the plot says when, and not where: it seems to speak of the nearest lane. One that finds no
-/// free place near its event stays there.
+/// free place near its event stays there, with a dotted line down to it.
 private struct Pins {
   private struct Pin {
     var number: Int
@@ -35,6 +35,8 @@ private struct Pins {
   private var pins: [Pin] = []
   /// The discs that have no pin.
   private(set) var rest: [Discs.Disc] = []
+  /// From the row above the plot to the events of those.
+  private var plumbLines: [Segment] = []
 
   private static let radius = Metrics.calloutRadius
   /// Between a disc and anything else, in pixels.
@@ -66,11 +68,12 @@ private struct Pins {
 
   private mutating func place(_ discs: [Discs.Disc], on panel: Panel, among obstacles: LabelPlacer.Obstacles) {
     var obstacles = obstacles
-    (pins, rest) = ([], [])
+    (pins, rest, plumbLines) = ([], [], [])
     // Like a pill, a disc may stand a little beyond the ends of the plot.
     let area = Rect(minX: panel.area.minX - 8, minY: panel.area.minY, maxX: panel.area.maxX + 4, maxY: panel.area.maxY)
     for disc in discs {
-      let places = Self.target(of: disc, on: panel).map { self.places(of: disc.first, at: $0) } ?? []
+      let target = Self.target(of: disc, on: panel)
+      let places = target.map { self.places(of: disc.first, at: $0) } ?? []
       // Neighbours are read in the direction of time.
       let costs = places.map { pin in
         let isReversed =
@@ -80,6 +83,11 @@ private struct Pins {
       }
       guard let least = costs.min(), least < .infinity, let best = costs.firstIndex(of: least) else {
         rest.append(disc)
+        // Above the first lane it needs none.
+        if let target, axes.orientation == .right, target.point.y > (axes.positions.first ?? 0) + 1 {
+          let top = Point(target.point.x, panel.area.minY + 2 * Self.radius + 3)
+          plumbLines.append(Segment(top, target.point - Point(0, target.clearance)))
+        }
         continue
       }
       pins.append(places[best])
@@ -93,6 +101,11 @@ private struct Pins {
   }
 
   func draw(_ page: Page, on canvas: inout Canvas) {
+    for line in plumbLines {
+      canvas.stroke(
+        .line(line.start, line.end), canvas.theme.ink, width: 0.9, dash: [1.5, 2], Tag(.grid, style: "plumb line"),
+        in: .band)
+    }
     for pin in pins {
       if let stem = pin.stem {
         if hasBars { canvas.stroke(.line(stem.start, stem.end), paper, width: 4, Tag(.halo), in: .band) }
@@ -260,15 +273,15 @@ extension DrawnRun {
   /// Who begins to lead at an instant.
   func victor(at instant: Instant) -> NodeID? { facts.leaderships.first { $0.stretch.from == instant }?.node }
 
-  /// At whose lane a remark on all belongs: a count of votes at who has stood last and still does; among decisive messages, others at who goes
-  /// down then or ends a lead.
+  /// At whose lane a remark on all belongs: a count of votes at who has stood last and still does, others at who goes down then; among
+  /// decisive messages also at who ends a lead.
   fileprivate func subject(at instant: Instant, among lanes: [NodeID]) -> NodeID? {
     let isTally = caption.callouts.contains { $0.at == instant && $0.tellsTally }
     let candidacies = isTally ? facts.elections.filter { !$0.isWon }.flatMap(\.candidacies) : []
     let candidate = candidacies.last { lanes.contains($0.node) && $0.start <= instant && instant <= $0.end ?? .never }
-    guard showsDecisive else { return candidate?.node }
-    return candidate?.node
-      ?? facts.outages.first { $0.stretch.from == instant }?.node
+    let told = candidate?.node ?? facts.outages.first { $0.stretch.from == instant }?.node
+    guard showsDecisive else { return told }
+    return told
       ?? facts.leaderships.first { $0.stretch.to == instant }?.node
       ?? facts.membershipChanges.first { $0.at == instant }.flatMap {
         ($0.joined + $0.joinedAsLearners + $0.promoted + $0.left).first

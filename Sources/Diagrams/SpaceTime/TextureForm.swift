@@ -151,7 +151,10 @@ struct TextureForm {
       + (frame.bystanders == nil ? 0 : Bystanders.height)
     drawShades(from: y + 2, to: bottom, on: &canvas)
     if story.showsGist {
-      style.terms = story.isChronicle || story.facts.elections.count <= Self.mostElections ? .none : .ofCandidates
+      // Where most elections are won, pills would cover the ribbons of the winners.
+      let elections = story.facts.elections
+      let hasWords = elections.count <= Self.mostElections || 4 * elections.count(where: \.isWon) > 3 * elections.count
+      style.terms = story.isChronicle || hasWords ? .none : .ofCandidates
     }
     let area = Rect(minX: axes.time.start, minY: y, maxX: axes.time.end, maxY: bottom - 2)
     let panel = Panel(frame.story, axes: axes, style: style, arrows: rare, area: area, canvas: canvas)

@@ -139,7 +139,8 @@ struct VoteMatrix {
       let isLate = at > candidacy.end ?? .never
       return Cell(
         words: isLate ? "late \(word)" : word, look: isLate ? .idle : vote.isGrant ? .counted : .refused,
-        after: at - candidacy.start)
+        // Of what has the stamp of the candidacy, logs do not tell the delay.
+        after: at > candidacy.start ? at - candidacy.start : nil)
     }
     if let vote = votes.first(where: \.isGrant) ?? votes.first {
       let word = word(for: vote, among: isPlain ? [] : row.arrows)

@@ -56,10 +56,10 @@ struct ZoomWindow: Hashable {
     }
     guard let core = focused ?? choose(where: isLegible) else { return nil }
     let window = core.framed(in: story)
-    // Framed, it may hold no message or a hairball. Where no log has messages, changes of state are what there is to see.
+    // Framed, it may hold a hairball, or no message but stubs. Where no log has messages, changes of state are what there is to see.
     let part = story.part(from: window.from, to: window.to)
     let count = part.arrows.count {
-      !surplus.contains($0.message) && (window.contains($0.start) || !story.sparesCrowds)
+      !surplus.contains($0.message) && (window.contains($0.start) || !story.sparesCrowds) && $0.fate != .unseen
     }
     let isOfNoUse = !(story.arrows.isEmpty && story.facts.isImported) && !(1...2 * mostMessages).contains(count)
     // Around a fault of a simulated run there may be nothing but rounds like all the others.

@@ -123,7 +123,10 @@ struct DistancePlot {
   /// How far along the axis a link takes at best, with words for that, the longest first. Without rounds it is the fastest of the steps from
   /// one first hearing to the next.
   private var limit: (pace: Double, wordings: [String])? {
-    if ground.takesARoundALink, !data.hasMisled {
+    let keepsLimit = data.told.filter(\.isMisled).allSatisfy { hearer in
+      ground.distances[Int(hearer.node.index)].map { data.axis.place(hearer.time) >= Double($0) } ?? true
+    }
+    if ground.takesARoundALink, keepsLimit {
       return (1, ["at best: a link a round", "a link a round", "at best"])
     }
     guard !data.axis.isInRounds, !data.isOfSome, !data.hasMisled else { return nil }

@@ -152,10 +152,15 @@ struct MapLayout {
     }
     guard let middle else {
       let aside = Point(start.y - end.y, end.x - start.x) * (1 / length)
-      let curves = [2.6, -2.6, 4, -4].map { size * $0 }.map {
-        bent(start.toward(end, by: 0.15) + aside * $0, start.toward(end, by: 0.85) + aside * $0)
+      // Bows first, and then what bends more at one end, or both ways.
+      let bends = [2.6, -2.6, 4, -4, 5.5, -5.5, 0, 1.3, -1.3, 7, -7].map { size * $0 }
+      let pairs = bends.prefix(6).map { ($0, $0) } + bends.flatMap { first in bends.map { (first, $0) } }
+      let straight = [start, end]
+      guard touched(by: straight) > 0 else { return straight }
+      let curves = pairs.map {
+        bent(start.toward(end, by: 0.15) + aside * $0, start.toward(end, by: 0.85) + aside * $1)
       }
-      return ([[start, end]] + curves).cheapest { Double(touched(by: $0)) }
+      return ([straight] + curves).cheapest { Double(touched(by: $0)) }
     }
     func pulled(by share: Double) -> [Point] {
       bent(start.toward(middle, by: share), end.toward(middle, by: share))

@@ -28,6 +28,8 @@ struct SpreadMap {
   /// More shortcuts are a web however they are laid.
   private static let mostChords = 16
   private static let widestName = 110.0
+  /// Of more nodes the names would be all that is seen.
+  private static let mostNames = 64
   private static let headOfShortcut = 11.0
   private static let placesOfDial = 12
 
@@ -140,8 +142,10 @@ struct SpreadMap {
     let last = areNumbered && odd.isEmpty && data.unreached.isEmpty ? [] : data.hearers.suffix(1).map(\.node)
     let ends = data.seenSpread.sources.prefix(3) + odd.prefix(12) + last
     let first = ends.reduce(into: [NodeID]()) { if !$0.contains($1) { $0.append($1) } }
-    let all = data.nodes.count <= SpreadMetrics.mostWithLargeDiscs && !areNumbered ? placed(data.nodes) : nil
-    let few = all.map { $0.missing * 4 > data.nodes.count } ?? true
+    let all = data.nodes.count <= Self.mostNames && !areNumbered ? placed(data.nodes) : nil
+    // Among many, names that just find room stand between discs.
+    let share = data.nodes.count > SpreadMetrics.mostWithLargeDiscs ? 12 : 4
+    let few = all.map { $0.missing * share > data.nodes.count } ?? true
     names = few ? placed(first) : all
     let missing = (names?.missing ?? 0) + (few ? data.nodes.count - first.count : 0)
     if missing > 0, !areNumbered {
@@ -270,7 +274,7 @@ struct SpreadMap {
     }
     if !cutLinks.isEmpty {
       entries.append(
-        Page.LegendEntry(words: data.hasPassingCut ? "link cut for a time" : "cut link", swatchWidth: 14) {
+        Page.LegendEntry(words: data.wordsForCutLink, swatchWidth: 14) {
           canvas, point in
           canvas.stroke(.line(point, point + Point(14, 0)), Self.grey(theme), width: 1, Tag(.legend), in: .lane)
           canvas.stroke(
@@ -285,9 +289,13 @@ struct SpreadMap {
 }
 
 extension SpreadData {
-  /// Whether a cut begins after the news start, or is healed.
-  fileprivate var hasPassingCut: Bool {
-    seen.cuts.contains { $0.stretch.from > spread.stretch.from || !$0.stretch.isOpen }
+  fileprivate var wordsForCutLink: String {
+    let way = seen.cuts.allSatisfy(\.oneWay) ? " one way" : ""
+    if seen.cuts.contains(where: { !$0.stretch.isOpen }) { return "link cut\(way) for a time" }
+    if seen.cuts.contains(where: { $0.stretch.from > spread.stretch.from }) {
+      return "link cut\(way) from some time on"
+    }
+    return way.isEmpty ? "cut link" : "link cut\(way)"
   }
 
   /// Whether a cut parts the ends of a link, one way or both, at some time between the start of the news and the end of the axis.

@@ -99,46 +99,27 @@ extension SpreadPlots {
     }
   }
 
-  /// "expected" beside the dashed line: where it is free, and best where the line is far from the measured one.
+  /// "expected" behind a sample of the dashed line, in a free corner: beside that line it would be read with the numbers of the measured one.
   private func name(
     _ expected: [Point], beside measured: [Point], _ labels: inout PlotLabels, on canvas: inout Canvas
   ) {
     guard expected.count > 1, measured.count > 1 else { return }
-    // A line that the measured one covers cannot be pointed at.
+    // Of a line that the measured one covers nothing is seen.
     let words = zip(expected, measured).allSatisfy { abs($0.y - $1.y) < 3 } ? "as expected" : "expected"
-    let width = canvas.width(words, size: Metrics.smallSize)
-    func point(_ line: [Point], _ fraction: Double) -> Point {
-      let place = fraction * Double(line.count - 1)
-      let index = min(Int(place), line.count - 2)
-      return line[index].toward(line[index + 1], by: place - Double(index))
-    }
-    let fractions = (1..<24).map { Double($0) / 24 }.sorted {
-      let (left, right) = (
-        abs(point(expected, $0).y - point(measured, $0).y), abs(point(expected, $1).y - point(measured, $1).y)
-      )
-      return left == right ? $0 < $1 : left > right
-    }
-    var places: [Point] = []
-    for reach in [1.0, 2.0] {
-      for fraction in fractions {
-        let point = point(expected, fraction)
-        let aside = Point(width / 2 + 5 * reach, 5 * reach)
-        let over = Point(0, 9 * reach)
-        places += [point - aside, point + aside, point - over, point + over]
-      }
-    }
-    // Beyond the measured line the word would name that.
-    func distance(of place: Point, to line: [Point]) -> Double {
-      zip(line, line.dropFirst()).map { Segment($0, $1).distance(to: place) }.min() ?? 0
-    }
-    if words == "expected" {
-      places = places.filter { distance(of: $0, to: expected) < distance(of: $0, to: measured) } + places
-    }
+    let (sample, area) = (18.0, labels.area)
+    let width = sample + 5 + canvas.width(words, size: Metrics.smallSize)
+    let (left, right) = (area.minX + 10 + width / 2, area.maxX - 14 - width / 2)
+    let places = [
+      Point(left, area.minY + 24), Point(right, area.maxY - 11), Point(right, area.minY + 24),
+      Point(left, area.minY + 5),
+    ]
     guard let centre = labels.place(width: width, height: 10, margin: 2.5, at: places) else { return }
+    let start = Point(centre.x - width / 2, centre.y)
+    canvas.stroke(
+      .line(start, start + Point(sample, 0)), canvas.theme.rule, width: 1.4, dash: [4, 3], Tag(.legend), in: .lane)
     canvas.text(
-      words, size: Metrics.smallSize, color: canvas.theme.muted, at: Point(centre.x, centre.y + 4), anchor: .middle,
-      halo: canvas.theme.paper,
-      Tag(.label, style: "expected"))
+      words, size: Metrics.smallSize, color: canvas.theme.muted, at: start + Point(sample + 5, 4),
+      halo: canvas.theme.paper, Tag(.label, style: "expected"))
   }
 
   // MARK: Cuts

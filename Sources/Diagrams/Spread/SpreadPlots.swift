@@ -70,6 +70,9 @@ struct SpreadPlots {
       // A bar has the messages that end in its round: with copies, or those that waited out a pause, not those that were sent in it.
       let isOfSent = data.spread.traffic.duplicated == 0 && !data.facts.outages.contains { $0.kind == .pause }
       if data.axis.isInRounds, !isOfSent, !data.isOfSome { return ["messages that arrive or are lost", "messages"] }
+      if data.facts.spreads.count > 1, data.facts.replication == nil {
+        return ["messages with this \(data.hasMisled ? "version" : "item")\(per)", "messages with it\(per)"]
+      }
       return data.total.asks + data.asks > 0
         ? ["messages that carry the news\(per)", "messages with news\(per)"]
         : data.axis.isInRounds
@@ -118,7 +121,8 @@ struct SpreadPlots {
 extension SpreadData {
   /// Messages that asked and carried nothing, in the time that is drawn. O(events of a window).
   var asks: Int {
-    guard seen.begin > .zero else { return seenSpread.traffic.asks }
+    // Beside a lie, a request is for no version in particular.
+    guard seen.begin > .zero || hasMisled else { return seenSpread.traffic.asks }
     return facts.events(from: seen.begin, to: seen.end).count {
       $0.kind == .send && timeline.message($0.message).messageClass == .ask
     }

@@ -65,23 +65,40 @@ struct ShareRows {
 
   // MARK: Rows
 
-  /// The nodes, or of many the liars and those that were most away from the first state, and the others together.
+  /// The nodes. Of many: the liars and those that were most away from the first state, large crowds with the same percentages, and the others together.
   private static func rows(of stays: [StateHistory.Stay], liars: Set<NodeID>, _ timeline: Timeline) -> [Row] {
     func row(_ stay: StateHistory.Stay) -> Row? {
       StateShares(of: [stay]).map { Row(name: timeline.name(stay.node), shares: $0, isLiar: liars.contains(stay.node)) }
     }
     guard stays.count > StateMachineFigure.mostRows else { return stays.compactMap(row) }
-    func away(_ stay: StateHistory.Stay) -> Elapsed { stay.lengths.dropFirst().reduce(stay.crashed + stay.paused, +) }
-    let ranked = stays.enumerated().sorted { left, right in
+    let crowds = crowds(among: stays.filter { !liars.contains($0.node) })
+    let crowded = Set(crowds.joined().map(\.node))
+    let ranked = stays.enumerated().filter { !crowded.contains($1.node) }.sorted { left, right in
       let lies = liars.contains(left.element.node)
       if lies != liars.contains(right.element.node) { return lies }
       let (a, b) = (away(left.element), away(right.element))
       return a != b ? a > b : left.offset < right.offset
     }
-    let kept = ranked.prefix(StateMachineFigure.mostRows - 1).sorted { $0.offset < $1.offset }.map(\.element)
-    let rest = ranked.dropFirst(StateMachineFigure.mostRows - 1).map(\.element)
-    let others = StateShares(of: rest).map { Row(name: "\(rest.count) others", shares: $0) }
-    return kept.compactMap(row) + [others].compactMap { $0 }
+    let room = StateMachineFigure.mostRows - crowds.count
+    let kept = ranked.prefix(ranked.count > room ? room - 1 : room).sorted { $0.offset < $1.offset }.map(\.element)
+    let rest = ranked.dropFirst(kept.count).map(\.element)
+    let shared = crowds.map { ("\($0.count) nodes", $0) } + [("\(rest.count) others", rest)]
+    return kept.compactMap(row)
+      + shared.compactMap { name, stays in StateShares(of: stays).map { Row(name: name, shares: $0) } }
+  }
+
+  private static func away(_ stay: StateHistory.Stay) -> Elapsed {
+    stay.lengths.dropFirst().reduce(stay.crashed + stay.paused, +)
+  }
+
+  /// Nodes with the same percentages, where they are an eighth of all or never leave the first state; no two of one size, which is their name.
+  private static func crowds(among stays: [StateHistory.Stay]) -> [[StateHistory.Stay]] {
+    let alike = Dictionary(grouping: stays) { StateShares(of: [$0])?.percents }.values
+      .filter { $0.count > 3 && ($0.count * 8 >= stays.count || $0.allSatisfy { away($0) == .zero }) }
+      .sorted { (away($0[0]), $0[0].node) < (away($1[0]), $1[0].node) }
+    return alike.reduce(into: []) { crowds, next in
+      if !crowds.contains(where: { $0.count == next.count }) { crowds.insert(next, at: 0) }
+    }
   }
 
   func word(_ column: Int) -> String {

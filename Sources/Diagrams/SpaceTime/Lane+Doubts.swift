@@ -11,19 +11,25 @@ extension Lane {
   private static let leastDoubt = 20.0
 
   /// The lane with those parts of its leads set off that are not proven.
-  func withDoubts(in story: DrawnRun, on time: TimeMap) -> Lane {
+  ///
+  /// - Parameter ofFaults: whether also those in which a fault may have struck. That is for plots in which a lead is hollow once it has.
+  func withDoubts(in story: DrawnRun, on time: TimeMap, ofFaults: Bool) -> Lane {
     var lane = self
     let leads = story.facts.leaderships.filter {
       $0.node == node && story.from < $0.stretch.to && $0.stretch.from < story.to
     }
     let role = story.dialect.ribbon(.leader)
-    if let last = stretches.indices.last, stretches[last].condition == .unknown,
+    if ofFaults, let last = stretches.indices.last, stretches[last].condition == .unknown,
       leads.last?.unprovenFrom ?? .never < story.to
     {
       (lane.stretches[last].condition, lane.stretches[last].isUnproven) = (.up(.leader), true)
       lane.stretches[last].words = ["\(role); no later line proves it", "\(role)?"]
     }
-    for doubt in leads.prefix(Episodes.detailed).flatMap({ doubts(about: $0, called: role, in: story.facts) }) {
+    let doubts = leads.prefix(Episodes.detailed).flatMap { lead in
+      (ofFaults ? self.doubts(about: lead, called: role, in: story.facts) : [])
+        + Self.doubts(afterLogOf: lead, called: role)
+    }
+    for doubt in doubts {
       lane.stretches = lane.stretches.flatMap { whole -> [Stretch] in
         let (from, to) = (max(doubt.time.lowerBound, whole.from), min(doubt.time.upperBound, whole.to))
         guard whole.isSolid, time.position(to) - time.position(from) >= Self.leastDoubt else { return [whole] }
@@ -34,6 +40,12 @@ extension Lane {
       }
     }
     return lane
+  }
+
+  /// From its last line until others are seen not to follow it.
+  private static func doubts(afterLogOf lead: Leadership, called role: String) -> [Doubt] {
+    guard lead.ending == .unseen, let time = lead.stretch.ends else { return [] }
+    return [(time, ["\(role); no line proves it", "\(role)?"])]
   }
 
   private func doubts(about lead: Leadership, called role: String, in facts: RunFacts) -> [Doubt] {
