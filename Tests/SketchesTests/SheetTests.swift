@@ -17,6 +17,23 @@ struct SheetTests {
     #expect(words(try PlateSheet.scene(.construction, of: prompt(), .a4, measurer)).contains("your frame"))
   }
 
+  @Test(arguments: ["2027-04-04", "2027-04-08", "2028-02-21", "2028-02-29"])
+  func `the edge of the table passes behind all things, and its name lies on none of their lines`(seed: String) throws {
+    let items = try PlateSheet.scene(.construction, of: prompt(seed), .a4, measurer).items
+    let (edges, solids) = (
+      items.filter { $0.tag.style == "table edge" }, items.filter { $0.tag.style == "construction" }
+    )
+    try #require(edges.count > 1)
+    let name = try #require(
+      items.lazy.compactMap { item -> Text? in
+        if case .text(let text) = item.shape, text.string.hasPrefix("table") { text } else { nil }
+      }.first)
+    for case .stroke(let path, _) in solids.map(\.shape) {
+      let points = path.elements.compactMap { if case .line(let point) = $0 { point } else { Point?.none } }
+      #expect(!zip(points, points.dropFirst()).contains { OrientedBox(name).isTouched(by: Segment($0, $1)) })
+    }
+  }
+
   @Test(arguments: Paper.allCases)
   func `a sheet has exactly the size of its paper`(paper: Paper) throws {
     let scene = try SessionSheet.scene(prompt(), paper, measurer)

@@ -15,12 +15,15 @@ extension Page {
       emptyFrame(whole)
       text("your frame", size: rect.labelSize, Palette.muted, at: Point(whole.minX + 6, whole.maxY - 7))
     }
+    let table = tableEdge(study, in: rect, whole: whole)
     for object in study.life.objects { solids(object, study, in: whole, 1.25) }
-    eyeLevel(edges, study, in: rect, whole)
+    var room = LabelRoom(rect, lines: table + linesOfSolids(study, in: whole)) { _ in 0 }
+    eyeLevel(edges, in: rect, whole, &room)
+    name(tableEdge: table, &room)
     if !isFramed { frame(rect) }
   }
 
-  private mutating func eyeLevel(_ edges: VanishingEdges, _ study: Study, in rect: Rect, _ whole: Rect) {
+  private mutating func eyeLevel(_ edges: VanishingEdges, in rect: Rect, _ whole: Rect, _ room: inout LabelRoom) {
     let meeting = whole.place(edges.meeting)
     let level = [Point(rect.minX, meeting.y), Point(rect.maxX, meeting.y)]
     let rays = edges.starts.map { [whole.place($0), meeting] }
@@ -33,19 +36,41 @@ extension Page {
     let name = text(
       "your eye level", size: rect.labelSize, weight: .medium, Palette.amber, at: Point(free, meeting.y - 6.5),
       anchor: isRight ? .end : .start, halo: true)
-    var room = LabelRoom(rect, lines: rays + [level]) { _ in 0 }
+    room.lines += rays + [level]
     room.taken = [Rect(center: meeting, width: 7, height: 7), Rect(around: name.corners).inset(by: -4)]
     label("edges meet here", near: meeting + Point(0, 6), &room)
-    let y = whole.place(Point(0, study.life.tableEdge)).y
-    let table = [Point(rect.minX, y), Point(rect.maxX, y)]
-    stroke(.polyline(table), Palette.hair)
-    room.lines.append(table)
-    // On its line, where the objects leave most room.
-    let places = stride(from: rect.minX + 38, through: rect.maxX - 38, by: 6).map {
-      Rect(center: Point($0, y - 9), width: 72, height: 14)
+  }
+
+  /// The far edge of the table as far as `rect` shows of it and nothing stands before it; returns its pieces.
+  @discardableResult
+  mutating func tableEdge(_ study: Study, in rect: Rect, whole: Rect) -> [[Point]] {
+    let (first, last) = (whole.framePoint(Point(rect.minX, 0)).x, whole.framePoint(Point(rect.maxX, 0)).x)
+    let open = stride(from: first, through: last, by: 0.002).map { Point($0, study.life.tableEdge) }
+      .split(whereSeparator: study.view.isCovered)
+    let pieces = open.flatMap { Clip.line($0.map(whole.place), rect) }.map { Polyline.simplified($0, tolerance: 0.1) }
+    for piece in pieces { stroke(.polyline(piece), Palette.hair, Tag(.decoration, style: "table edge")) }
+    return pieces
+  }
+
+  /// Above the longest of its pieces, in one word where that is short.
+  private mutating func name(tableEdge pieces: [[Point]], _ room: inout LabelRoom) {
+    guard let longest = pieces.map(Rect.init(around:)).max(by: { $0.width < $1.width }) else { return }
+    let fits = width("table edge", size: room.rect.labelSize, weight: .medium) + 8 < longest.width
+    label(
+      fits ? "table edge" : "table", near: longest.center, rival: Point(longest.center.x, room.rect.maxY),
+      color: Palette.muted, &room)
+  }
+
+  /// What ``solids(_:_:in:_:)`` draws of all objects, for words to keep clear of.
+  func linesOfSolids(_ study: Study, in rect: Rect) -> [[Point]] {
+    let lines = study.life.objects.flatMap { object in
+      let plan = object.construction
+      let outlines = object.patches.filter { $0.isClosed && !$0.isQuiet }.flatMap {
+        Contours.lines($0, from: study.life.camera.position)
+      }
+      return plan.rings + plan.curves + plan.edges + outlines
     }
-    let freest = places.min { study.crowding($0, in: whole, shadow: 0) < study.crowding($1, in: whole, shadow: 0) }
-    label("table edge", near: freest?.center ?? table[0], color: Palette.muted, &room)
+    return lines.map { Polyline.simplified($0.map { rect.place(study.life.camera.frame($0)) }, tolerance: 1) }
   }
 
   /// The simple forms of an object, where the whole frame lies at `rect`.

@@ -22,7 +22,9 @@ extension Page {
   private mutating func draw(_ relations: [Relation], _ study: Study, in rect: Rect, whole: Rect) {
     let weight = rect.isLarge ? 1.4 : 1
     let lines = relations.map { $0.lines.map { $0.map(whole.place) } }
-    var room = LabelRoom(rect, lines: lines.flatMap { $0 }) { study.crowding($0, in: whole) * 0.4 }
+    var room = LabelRoom(rect, lines: lines.flatMap { $0 } + linesOfSolids(study, in: whole)) {
+      study.crowding($0, in: whole) * 0.4
+    }
     for (relation, lines) in zip(relations, lines) {
       for line in lines { draw(line, as: relation.kind, weight) }
       for point in relation.points.map(whole.place) where relation.kind != .gap {

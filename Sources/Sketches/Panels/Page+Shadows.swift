@@ -26,12 +26,7 @@ extension Page {
     func cut(_ outlines: [[Point]], scale: Double = 1) -> Path {
       Path(shapes: outlines.map { Clip.shape($0.map { whole.place($0 * scale) }, rect) }.filter { $0.count > 2 })
     }
-    let edge = study.life.tableEdge
-    let open = stride(from: -0.2, to: 1.2, by: 0.002).map { Point($0, edge) }.split(
-      whereSeparator: study.view.isCovered)
-    for piece in open.flatMap({ Clip.line($0.map(whole.place), rect) }) {
-      stroke(.polyline(Polyline.simplified(piece, tolerance: 0.1)), Palette.hair)
-    }
+    tableEdge(study, in: rect, whole: whole)
     for (outlines, lightness) in [(shapes.onTable, 66.0), (shapes.shade, 87), (shapes.onObjects, 75)] {
       let path = cut(outlines)
       if !path.elements.isEmpty { fill(path, Palette.grey(lightness), Tag(.decoration, style: "shade")) }
@@ -53,7 +48,7 @@ extension Page {
     }
     arrow(from: corners[0], to: corners[2])
     fill(.circle(corners[0], radius: 2.6), Palette.amber, tag)
-    var room = LabelRoom(rect, lines: [[corners[0], corners[2]], corners]) {
+    var room = LabelRoom(rect, lines: [[corners[0], corners[2]], corners] + linesOfSolids(study, in: whole)) {
       // Here the shadows are what is to be seen.
       study.crowding($0, in: whole, shadow: 0.3)
     }
