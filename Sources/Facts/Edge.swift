@@ -116,17 +116,23 @@ extension RunFacts {
   /// Nobody waits longer for a leader before it stands: the most that etcd allows.
   private static let longestTimeout = Elapsed.seconds(50)
 
+  /// Bounds the times at which, by logs, leaders and their power end with the writes that were done.
+  mutating func boundByWrites() {
+    guard isImported else { return }
+    let writes = DoneWrites(of: self)
+    boundReplacedWriters(by: writes)
+    for (index, gap) in leaderless.enumerated() {
+      leaderless[index].begins = writes.narrowed(gap.begins, around: gap.from)
+    }
+    for (index, writer) in writable.enumerated() where !writer.stretch.isOpen {
+      writable[index].stretch.ends = writes.narrowed(writer.stretch.ends, around: writer.stretch.to)
+    }
+  }
+
   /// A leader that still holds itself for one when another is elected, or whose log is missing, had lost its majority before: logs do not say when, only that it was
   /// after its last write, and no longer ago than nodes wait for a leader.
-  mutating func boundReplacedWriters() {
-    guard case .imported = header.source else { return }
+  private mutating func boundReplacedWriters(by writes: DoneWrites) {
     let leads = Dictionary(grouping: leaderships, by: \.term)
-    // In the order of their answers, as the writers are.
-    var writes = requests.filter(\.succeeded).compactMap { request in
-      request.answered.map { (asked: request.at, done: $0.at) }
-    }
-    .sorted { $0.done < $1.done }[...]
-    var lastWrite: Instant?
     for index in writable.indices.dropLast() where writable[index].stretch.ends == nil {
       let (writer, next) = (writable[index], writable[index + 1])
       let to = writer.stretch.to
@@ -134,10 +140,7 @@ extension RunFacts {
         leads[writer.term]?.contains(where: { $0.node == writer.node && ($0.stretch.to > to || $0.ending == .unseen) })
           ?? false
       else { continue }
-      while let write = writes.first, write.done <= to {
-        lastWrite = max(lastWrite ?? .zero, write.asked)
-        writes = writes.dropFirst()
-      }
+      let lastWrite = writes.lastAsked(doneBy: to)
       let earliest = max(
         writer.stretch.from, lastWrite ?? .zero, max(.zero + Self.longestTimeout, to) - Self.longestTimeout)
       if earliest < to { writable[index].stretch.ends = earliest...to }
@@ -145,23 +148,27 @@ extension RunFacts {
   }
 }
 
-extension RunFacts {
-  /// A write that is done proves that somebody led, and could commit, after it was asked for: no time without begins earlier.
-  /// O((writes + stretches) × log writes).
-  mutating func narrowBoundsByWrites() {
-    guard isImported, !timeline.boundedEvents.isEmpty else { return }
-    let writes = requests.filter { $0.succeeded && $0.function.map(text) != "read" }
-      .compactMap { request in request.answered.map { (asked: request.at, done: $0.at) } }.sorted { $0.done < $1.done }
-    func narrowed(_ bounds: ClosedRange<Instant>?, around edge: Instant) -> ClosedRange<Instant>? {
-      guard let bounds, let last = writes[..<writes.partitioningIndex(where: { $0.done > edge })].last else {
-        return bounds
-      }
-      return min(max(bounds.lowerBound, last.asked), bounds.upperBound)...bounds.upperBound
-    }
-    for (index, gap) in leaderless.enumerated() { leaderless[index].begins = narrowed(gap.begins, around: gap.from) }
-    for (index, writer) in writable.enumerated() where !writer.stretch.isOpen {
-      writable[index].stretch.ends = narrowed(writer.stretch.ends, around: writer.stretch.to)
-    }
+/// A write that is done proves that somebody led, and could commit, after it was asked for: no time without begins earlier.
+struct DoneWrites {
+  /// In the order of their answers.
+  private let writes: [(asked: Instant, done: Instant)]
+
+  /// None of a simulated run, which needs no proofs. O(writes × log writes).
+  init(of facts: RunFacts) {
+    let requests = facts.isImported ? facts.requests.filter { $0.succeeded && !facts.isRead($0) } : []
+    writes = requests.compactMap { request in request.answered.map { (asked: request.at, done: $0.at) } }
+      .sorted { $0.done < $1.done }
+  }
+
+  /// When the last one was asked for that is done by an instant. O(log writes).
+  func lastAsked(doneBy instant: Instant) -> Instant? {
+    writes[..<writes.partitioningIndex { $0.done > instant }].last?.asked
+  }
+
+  /// The bounds of an `edge` at which writes become impossible.
+  func narrowed(_ bounds: ClosedRange<Instant>?, around edge: Instant) -> ClosedRange<Instant>? {
+    guard let bounds, let asked = lastAsked(doneBy: edge) else { return bounds }
+    return min(max(bounds.lowerBound, asked), bounds.upperBound)...bounds.upperBound
   }
 }
 

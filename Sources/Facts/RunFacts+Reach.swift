@@ -21,9 +21,11 @@ extension RunFacts {
     guard hasRoles, dialect.capabilities.hasVotes else { return [] }
     let gaps = Stretch.gaps(between: writable.map(\.stretch), from: begin, until: end, knowingNothingOf: untold)
     let borders = UntoldBorders(untold, besides: writable.map(\.stretch))
+    let writes = untold.isEmpty ? nil : DoneWrites(of: self)
     return gaps.map { gap in
       var gap = bounded(gap)
       borders.widen(&gap)
+      if let writes { gap.begins = writes.narrowed(gap.begins, around: gap.from) }
       gap.isEarlier = begin > .zero && gap.from == begin
       gap.hasBegunWithRun = gap.isEarlier && !wasWritable
       gap.isLater = gap.isOpen && end < header.end

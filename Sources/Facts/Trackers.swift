@@ -212,8 +212,7 @@ struct Trackers {
         commits.commitments, commits.requests, commits.unheard
       )
     }
-    facts.boundReplacedWriters()
-    facts.narrowBoundsByWrites()
+    facts.boundByWrites()
     lies?.finish()
     if let lies {
       (facts.liars, facts.equivocations) = (lies.liars, lies.equivocations)

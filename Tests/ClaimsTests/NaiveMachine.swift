@@ -16,12 +16,13 @@ struct NaiveMachine {
     "reliable-broadcast": "waiting", "ben-or": "undecided", "three-phase-commit": "working", "plumtree": "ignorant",
     "crdt": "as at first", "pbft": "backup", "byzantine-generals": "waiting", "caspaxos": "idle", "fast-paxos": "free",
     "chandy-lamport": "running", "swim": "trusting", "total-order": "idle", "quorum-store": "idle",
-    "hyparview": "new", "nakamoto": "following", "paxos-commit": "working",
+    "hyparview": "new", "nakamoto": "following", "paxos-commit": "working", "direct-mail": "ignorant",
   ]
 
   /// - Parameter hasItems: whether anybody learns anything in the whole run.
   init(_ run: NaiveRun, of family: String, hasItems: Bool) {
-    let name = family == "plumtree" && !hasItems ? "hyparview" : family
+    let isMail = family == "gossip" && run.header["settings"]["strategy"].text == "direct-mail"
+    let name = isMail ? "direct-mail" : family == "plumtree" && !hasItems ? "hyparview" : family
     for (node, group) in Self.replicas(in: run) {
       var state = Self.first[name]
       var hasDecided = false
@@ -202,6 +203,7 @@ struct NaiveMachine {
       }
     case ("three-phase-commit", "decide"): event.text("value") == "commit" ? "committed" : "aborted"
     case ("gossip", "learn"): state == "infective" ? nil : "infective"
+    case ("direct-mail", "learn"): state == "informed" ? nil : "informed"
     case ("gossip", "retire"): "removed"
     case ("attested-gossip", "note"): state == "trusting" ? "warned" : nil
     case ("attested-gossip", "detect"): state == "convinced" ? nil : "convinced"

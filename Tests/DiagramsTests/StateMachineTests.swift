@@ -214,7 +214,7 @@ struct StateMachineTests {
     timeline.header.end = .milliseconds(10)
     let scene = try scene(timeline)
     let words = texts(scene)
-    #expect(words.contains("177 others") && words.contains("n150"))
+    #expect(words.contains("199 nodes") && words.contains("n150"))
     #expect(scene.height < 1_200)
   }
 

@@ -181,9 +181,8 @@ struct UsualCaseTests: SpaceTimeCases {
     let run = try run(written: "protocol: raft\nnodes: 3\nduration: 300ms\nevents: [\(notes.joined(separator: ", "))]")
     let scene = try scene(run) { $0.orientation = way }
     let said = words(in: scene) { $0.kind == .note }.joined(separator: " ")
-    for told in [said, scene.description] {
-      #expect((1...9).allSatisfy { told.contains("it will be n\($0)") } && told.contains("Three more notes"), "\(told)")
-    }
+    #expect((1...9).allSatisfy { said.contains("it will be n\($0)") } && said.contains("Three more notes"), "\(said)")
+    #expect((1...12).allSatisfy { scene.description.contains("it will be n\($0)") }, "\(scene.description)")
     #expect(Set(scene.items.filter { $0.tag.kind == .mark && $0.tag.style == "note" }.map(\.tag.node)) == ["B"])
     expectTruth(of: scene, "\(way)")
   }

@@ -22,7 +22,7 @@ import Timelines
       timeline.story == [
         "0 a state unknown t?", "0 b state unknown t?", "1000 b receive vote a>b t4 ask",
         "1000 b send reply b>a t4 yes",
-        "1200 a state leader t4", "1200 b state follower t?",
+        "1200 a state leader t4",
       ])
   }
 

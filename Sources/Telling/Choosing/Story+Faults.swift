@@ -170,9 +170,8 @@ extension Story {
   private var toldOutages: [Outage] {
     let first = facts.outages.prefix(4)
     let grave = episodes.falls.filter { !$0.wasOutlived }
-    guard let fall = (grave.first { $0.next != nil } ?? grave.first)?.outage, !first.contains(fall) else {
-      return Array(first)
-    }
+    let fall = (grave.first { $0.next != nil } ?? grave.first)?.outage ?? (suspicion() as? SuspectsTheFallen)?.outage
+    guard let fall, !first.contains(fall) else { return Array(first) }
     return first.prefix(3) + [fall]
   }
 

@@ -87,12 +87,8 @@ extension Story {
     if won.count == 1, isVoid(first.term) { return nil }
     // What it was for has befallen a node that is left out.
     if facts.outagesLeftOut > 0, won.count > 1, let last = won.last { return NewLeader(election: last) }
-    // Who takes over has no log.
-    if facts.isImported, facts.elections.count == 1, facts.leaderships.first?.node == winner,
-      let passing = passingLead()
-    {
-      return passing
-    }
+    // In logs the election that is seen may be that of either leader.
+    if facts.isImported, facts.elections.count == 1, let passing = passingLead() { return passing }
     if facts.elections.count == 1 { return onlyElection(first, wonBy: winner, at: at) }
     let tries = facts.elections.prefix { !$0.isWon }.count
     if won.count == 1, tries > 0 {

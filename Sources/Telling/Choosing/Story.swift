@@ -36,9 +36,8 @@ struct Story {
   /// their events.
   func remarks(under headline: any Sentence) -> [Draft] {
     if let chronicle = episodes.chronicle { return remarks(in: chronicle) }
-    let all =
-      weighedByIncidents(withWakingToldOnce(withIsolationsToldOnce(withLikesToldOnce(allRemarks()))))
-      + remarks(onWaitOf: headline)
+    let usual = weighedByIncidents(withWakingToldOnce(withIsolationsToldOnce(withLikesToldOnce(allRemarks()))))
+    let all = usual + remarks(onWaitOf: headline) + verdicts(in: headline).filter { !usual.contains(where: $0.isLike) }
     // Where a headline picks one of several incidents, a picture has to know which, however few the remarks are.
     let picks =
       Self.deposed(in: headline) != nil || endOfLongestStandstill(of: headline) != nil
@@ -67,14 +66,17 @@ struct Story {
   private func backing(_ headline: any Sentence, among remarks: [Draft]) -> [Draft] {
     let (fall, focus) = ((headline as? LeaderFalls)?.fall, Self.focus(of: headline, among: remarks))
     let victory = (successor(in: headline) ?? endOfLongestStandstill(of: headline)).flatMap(remark(onVictoryOf:))
-    let outages = (isAboutIncidents ? headline as? LeadsOn : nil)?.outages ?? [fall?.outage].compactMap(\.self)
+    let outages =
+      (isAboutIncidents ? headline as? LeadsOn : nil)?.outages
+      ?? [fall?.outage ?? (headline as? SuspectsTheFallen)?.outage].compactMap(\.self)
+    let verdicts = verdicts(in: headline)
     let triggers = (headline as? TimeWithoutWrites)?.triggers ?? []
     let deposed = ([Self.deposed(in: headline)] + (triggers.count > 2 ? [] : triggers.map(\.fallen))).compactMap(\.self)
     let instants = fall == nil ? Set(headline.claims.flatMap(\.instants)) : []
     let cut = remarks.first { ($0.sentence is NetworkCut || $0.sentence is LeaderCut) && instants.contains($0.at) }
     func backs(_ draft: Draft) -> Bool {
       switch draft.sentence {
-      case _ where draft.outage.map(outages.contains) == true: true
+      case _ where draft.outage.map(outages.contains) == true || verdicts.contains(where: draft.isLike): true
       case is Wins where draft.at == victory?.at: true
       case is TakesOffice where draft.at == (headline as? OfficeShared)?.shared.stretch.from: true
       case is NetworkCut, is LeaderCut: draft.at == cut?.at
@@ -87,6 +89,19 @@ struct Story {
       var draft = draft
       draft.backsHeadline = backs(draft)
       return draft
+    }
+  }
+
+  /// On the suspicions or the wrong verdict that a headline names: they need not be the first of their kinds, which are told anyway.
+  private func verdicts(in headline: any Sentence) -> [Draft] {
+    if let wrong = (headline as? DeclaresRunningDown)?.milestone {
+      let weight = Weight.milestone(rank: wrong.rank, index: 0, canHead: true)
+      return [Draft(TakesStep(milestone: wrong), at: wrong.at, node: wrong.node, weight)]
+    }
+    guard let right = headline as? SuspectsTheFallen else { return [] }
+    return [right.detection, right.slowest].compactMap(\.self).enumerated().map { index, detection in
+      Draft(
+        Accuses(detection: detection, messages: []), at: detection.at, node: detection.node, Weight.detection(index))
     }
   }
 
@@ -221,6 +236,11 @@ struct Draft {
   /// The pause whose end it tells.
   var waking: Outage? {
     ((sentence as? WakesOutlived)?.outage ?? (sentence as? ComesBack)?.outage).flatMap { $0.kind == .pause ? $0 : nil }
+  }
+
+  /// Whether both tell the same sort of thing of one node at one instant.
+  func isLike(_ other: Draft) -> Bool {
+    at == other.at && node == other.node && type(of: sentence) == type(of: other.sentence)
   }
 
   init(_ sentence: any Remark, at: Instant, node: NodeID? = nil, _ weight: Int) {
