@@ -150,14 +150,15 @@ extension RunFacts {
 
 /// A write that is done proves that somebody led, and could commit, after it was asked for: no time without begins earlier.
 struct DoneWrites {
-  /// In the order of their answers.
-  private let writes: [(asked: Instant, done: Instant)]
+  /// In the order of their answers, each with the latest instant at which it or one before it was asked for.
+  private var writes: [(asked: Instant, done: Instant)]
 
   /// None of a simulated run, which needs no proofs. O(writes × log writes).
   init(of facts: RunFacts) {
     let requests = facts.isImported ? facts.requests.filter { $0.succeeded && !facts.isRead($0) } : []
     writes = requests.compactMap { request in request.answered.map { (asked: request.at, done: $0.at) } }
       .sorted { $0.done < $1.done }
+    for index in writes.indices.dropFirst() { writes[index].asked = max(writes[index].asked, writes[index - 1].asked) }
   }
 
   /// When the last one was asked for that is done by an instant. O(log writes).

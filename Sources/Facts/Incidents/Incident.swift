@@ -67,7 +67,7 @@ extension RunFacts {
     let awaited = awaitedRequests
     return spans.map { span in
       func begins(_ stretch: Stretch) -> Bool { span.from <= stretch.from && stretch.from <= span.to }
-      var incident = Incident(stretch: span.length == .zero ? withDoubtOfFall(span) : span)
+      var incident = Incident(stretch: withDoubtOfFall(span))
       incident.outages = outages.filter { begins($0.stretch) }
       incident.cuts = cuts.filter { begins($0.stretch) }
       (incident.stalls, incident.voters) = (leaderStalls.filter { begins($0.stretch) }, voters(at: span.from))
@@ -91,13 +91,16 @@ extension RunFacts {
     }
   }
 
-  /// An instant at which a leader without a log is replaced, with the time in which it may have fallen.
-  private func withDoubtOfFall(_ instant: Stretch) -> Stretch {
-    guard let old = leaderships.last(where: { $0.ending == .unseen && $0.stretch.covers(instant.from) }) else {
-      return instant
-    }
+  /// Where a `span` begins as a leader without a log is replaced: the same with the time in which that may have fallen.
+  private func withDoubtOfFall(_ span: Stretch) -> Stretch {
+    guard isImported,
+      span.length == .zero || span.begins == nil && unseenFalls.contains(where: { $0.from == span.from }),
+      let old = leaderships.last(where: { $0.ending == .unseen && $0.stretch.covers(span.from) }),
+      // Where its peers have seen it go, that has bounds of its own.
+      !outages.contains(where: { $0.node == old.node && span.covers($0.stretch.from) })
+    else { return span }
     let doubt = writable.last { $0.node == old.node && $0.term == old.term }?.stretch.ends ?? old.stretch.ends
-    var fall = instant
+    var fall = span
     fall.begins = doubt.flatMap { $0.lowerBound < fall.from ? $0.lowerBound...fall.from : nil }
     return fall
   }

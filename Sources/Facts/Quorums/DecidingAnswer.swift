@@ -28,6 +28,37 @@ extension RunFacts {
     return Quorums(of: timeline, in: dialect, window: Stretch(from: time, to: time)).all.filter { $0.decider == node }
   }
 
+  /// Those of the late ones of a quorum whom a cut has kept from being asked until it healed. O(cuts × events during each).
+  package func unasked(for quorum: Quorum) -> Set<NodeID> {
+    let cuts = cuts.filter { cut in
+      cut.provenance == .logged && cut.stretch.from < quorum.at && cut.stretch.holds(at: quorum.until)
+    }
+    return cuts.reduce(into: []) { unasked, cut in
+      var parted = Set(quorum.late.filter { cut.separates(quorum.decider, from: $0) })
+      guard !parted.isEmpty else { return }
+      var questions: Set<MessageID> = []
+      for event in events(from: asking(for: quorum), to: cut.stretch.to) {
+        if event.kind == .send, event.node == quorum.decider, event.time <= cut.stretch.from {
+          questions.insert(event.message)
+        }
+        if event.kind == .receive, questions.contains(event.message) { parted.remove(event.node) }
+      }
+      unasked.formUnion(parted)
+    }
+  }
+
+  /// When the question left whose answer made a quorum; where that is not seen, when the answer left or came. O(events since then).
+  private func asking(for quorum: Quorum) -> Instant {
+    var (node, time) = (quorum.decider, quorum.at)
+    for _ in ["the answer", "the question"] {
+      guard let receipt = events(from: time, to: time).last(where: { $0.kind == .receive && $0.node == node }),
+        let send = events(from: .zero, to: time).last(where: { $0.kind == .send && $0.message == receipt.message })
+      else { break }
+      (node, time) = (send.node, send.time)
+    }
+    return time
+  }
+
   /// Nil where the entry is committed only along with a later one, or on anything but an acknowledgement.
   package func decidingAnswer(of commitment: Commitment) -> DecidingAnswer? {
     let (node, at) = (commitment.node, commitment.at)

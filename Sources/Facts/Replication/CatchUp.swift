@@ -56,7 +56,11 @@ extension RunFacts {
   package func write(prolonging divergence: Replication.Divergence?, after instant: Instant) -> Replication.ClientWrite?
   {
     guard let last = divergence.flatMap(catchUp) else { return nil }
-    return replication?.writes.last { $0.key == last.key && instant < $0.at && $0.at < last.at }
+    // A version cannot hold what is written after anybody first has it.
+    let learnings = events(from: .zero, to: last.at).filter { $0.kind == .learn && $0.label == last.key }
+    let held = learnings.last { $0.node == last.node && $0.time < last.at }
+    let since = max(instant, learnings.first { $0.number == held?.number }?.time ?? instant)
+    return replication?.writes.last { $0.key == last.key && since < $0.at && $0.at < last.at }
   }
 
   /// Nil where neither a cut nor an outage ends while they differ.
