@@ -125,8 +125,10 @@ package struct Wording {
   }
 
   /// "between 3 s and 4 s"; "by 4 s, perhaps before the logs begin" where nothing bounds it but their first line.
-  func sometime(in bounds: ClosedRange<Instant>) -> String {
-    bounds.lowerBound == .zero
+  ///
+  /// - Parameter isAfterOwnLine: whether a line of the node that it befalls comes before it.
+  func sometime(in bounds: ClosedRange<Instant>, isAfterOwnLine: Bool) -> String {
+    bounds.lowerBound == .zero && !isAfterOwnLine
       ? "by \(instant(bounds.upperBound)), perhaps before the logs begin"
       : "between \(instant(bounds.lowerBound)) and \(instant(bounds.upperBound))"
   }

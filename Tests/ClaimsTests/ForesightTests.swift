@@ -40,14 +40,18 @@ struct ForesightTests {
         // What begins at an instant is seen right after it, and a tally once nobody of that term stands any more.
         let until = end(of: remark.sentence) ?? remark.at + .microseconds(1)
         let then = Story(told.facts.seen(from: .zero, to: until))
-        // Of many outages, losses and forks a few are told, and which ones depends on what they lead to.
+        // Of many outages, losses, forks and wrong verdicts a few are told, and which ones depends on what they lead to.
         let outages = then.facts.outages.map {
           GoesDown(outage: $0, hasLeft: false, fullDisk: then.facts.fullDisk(behind: $0))
         }
         let forks: [any Remark] = (then.facts.blockTree?.forks ?? []).map { FindsRivalBlock(fork: $0) }
+        let verdicts: [any Remark] = then.facts.milestones.filter(then.facts.isWrongVerdict).map {
+          TakesStep(milestone: $0)
+        }
+        let picked = outages + forks + verdicts
         let joined = then.withWakingToldOnce(then.withLikesToldOnce(then.allRemarks()))
         // Who does the same is told only while all steps of a kind have the same words.
-        let sayable = ((then.allRemarks() + joined + then.lossRemarks()).map(\.sentence) + outages + forks).flatMap {
+        let sayable = ((then.allRemarks() + joined + then.lossRemarks()).map(\.sentence) + picked).flatMap {
           sentence -> [any Remark] in
           guard let step = sentence as? TakesStep else { return [sentence] }
           return [step] + ([step.milestone] + step.alike).map { TakesStep(milestone: $0) }

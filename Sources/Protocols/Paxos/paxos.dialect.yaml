@@ -46,4 +46,4 @@ principles:
   retry: A proposer without a decision tries again, with the next of the numbers that are its own.
   duel: No two proposers share a number, and each new ballot can spoil the one before.
   proposal: Its own promise counts. It may choose freely only if no promise reports a value.
-  decision: Every later proposer hears of the value from one of these acceptors.
+  decision: A quorum has accepted the value, so every later proposer hears of it.

@@ -48,6 +48,14 @@ extension Story {
     }
   }
 
+  /// The same of one that may have healed since: a suspicion outlasts its cause.
+  func lastCut(before verdict: Milestone) -> Cut? {
+    cut(misleading: verdict)
+      ?? facts.cuts.last { cut in
+        cut.stretch.from < verdict.at && verdict.peer.map { cut.separates($0, from: verdict.node) } == true
+      }
+  }
+
   /// Whether the node of which it speaks crashes later and is suspected for that, which then is the lesson.
   private func isOvertaken(_ milestone: Milestone) -> Bool {
     guard let outage = (suspicion() as? SuspectsTheFallen)?.outage else { return false }

@@ -11,7 +11,8 @@ extension Story {
       let tosses = run.isWhole ? facts.tosses.count { $0.at <= decision.stretch.to } : 0
       return DecideBy(
         decision: decision, nodes: Count("nodes", facts.nodes.count),
-        tosses: tosses == 0 ? nil : Count("tosses until the last decision", tosses))
+        tosses: tosses == 0 ? nil : Count("tosses until the last decision", tosses),
+        areSomeEarlier: decision.hearings.contains { $0 < facts.begin })
     }
     if facts.decisions.count > 1, facts.begin == .zero { return DecideApart(decisions: facts.decisions) }
     if facts.tellsOfDecisions, facts.decisions.isEmpty, run.isWhole, facts.shown == nil, facts.messages.sent > 0 {

@@ -72,7 +72,8 @@ struct Story {
     let verdicts = verdicts(in: headline)
     let triggers = (headline as? TimeWithoutWrites)?.triggers ?? []
     let deposed = ([Self.deposed(in: headline)] + (triggers.count > 2 ? [] : triggers.map(\.fallen))).compactMap(\.self)
-    let instants = fall == nil ? Set(headline.claims.flatMap(\.instants)) : []
+    let misleading = (headline as? DeclaresRunningDown).flatMap { lastCut(before: $0.milestone)?.stretch.from }
+    let instants = fall == nil ? Set(misleading.map { [$0] } ?? headline.claims.flatMap(\.instants)) : []
     let cut = remarks.first { ($0.sentence is NetworkCut || $0.sentence is LeaderCut) && instants.contains($0.at) }
     func backs(_ draft: Draft) -> Bool {
       switch draft.sentence {

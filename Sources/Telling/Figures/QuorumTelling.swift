@@ -26,7 +26,8 @@ package struct QuorumTelling {
   package let rowsAfterFaults: [Int]
   /// By node: when it is known to be down. Only looked up.
   private let outages: [NodeID: [Outage]]
-  private let cuts: [Cut]
+  /// By row: the late ones that a cut has kept from being asked. Only looked up.
+  private let unasked: [Quorum: Set<NodeID>]
   private let nodes: Count
   private let lesson: any Headline
   private let notes: [any Remark]
@@ -44,7 +45,7 @@ package struct QuorumTelling {
     }
     outages = Dictionary(
       grouping: (whole ?? facts).outages.filter { $0.isDown && $0.provenance == .logged }, by: \.node)
-    cuts = (whole ?? facts).cuts.filter { $0.provenance == .logged }
+    unasked = Dictionary(rows.map { ($0, (whole ?? facts).unasked(for: $0)) }) { first, _ in first }
     stale = facts.stale(among: rows)
     let accesses = ReadsAndWrites(rows, stale: stale)
     self.accesses = accesses
@@ -159,12 +160,8 @@ package struct QuorumTelling {
     outages[node]?.contains { $0.stretch.from < quorum.at && $0.stretch.holds(at: quorum.until) } == true
   }
 
-  /// Whether a cut keeps the decider from asking a node by then: a yes that it gives after the heal is not one that came late.
-  package func isCutOff(_ node: NodeID, for quorum: Quorum) -> Bool {
-    cuts.contains {
-      $0.stretch.from < quorum.at && $0.stretch.holds(at: quorum.until) && $0.separates(quorum.decider, from: node)
-    }
-  }
+  /// Whether a cut has kept the decider from asking a node: a yes that it gives after the heal is not one that came late.
+  package func isCutOff(_ node: NodeID, for quorum: Quorum) -> Bool { unasked[quorum]?.contains(node) == true }
 
   /// "began before 9 ended", of a read that need not meet that write of its key.
   package func concurrency(ofRow row: Int) -> String? {

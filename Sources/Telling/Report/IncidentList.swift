@@ -16,7 +16,7 @@ public struct IncidentList {
       .compactMap(\.self)
     rows = incidents.enumerated().map { index, incident in
       let cells: [String?] = [
-        "\(index + 1)", words.instant(incident.stretch.from),
+        "\(index + 1)", Self.beginning(of: incident.stretch, words),
         incident.stretch.isOpen ? "to the end" : Wording.length(of: incident.stretch), Self.kinds(of: incident, words),
         Wording.join(incident.nodes.map(words.name)),
         Self.length(of: incident.leaderless), standstills?.cells[index], Self.length(of: incident.unknown),
@@ -24,6 +24,12 @@ public struct IncidentList {
       ]
       return cells.compactMap(\.self)
     }
+  }
+
+  /// "by 7.38 s", where most of the longest that it can have lasted lies before that.
+  private static func beginning(of span: Stretch, _ words: Wording) -> String {
+    let isLatest = span.begins.map { $0.upperBound == span.from && span.from - $0.lowerBound > span.length } ?? false
+    return (isLatest ? "by " : "") + words.instant(span.from)
   }
 
   private static func length(of stretches: [Stretch]) -> String {

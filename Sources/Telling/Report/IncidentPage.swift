@@ -127,7 +127,7 @@ public struct IncidentPage {
   private func conclude(_ what: String, _ edge: Edge, _ last: SourceLine?, missed: SourceLine? = nil) -> String {
     var text = "\(words.instant(edge.at)): \(Self.escaped(what))"
     if let bounds = edge.bounds, bounds.lowerBound < bounds.upperBound {
-      text += ", \(words.sometime(in: bounds))"
+      text += ", \(words.sometime(in: bounds, isAfterOwnLine: last != nil))"
     }
     text += "."
     if let last { text += " The last line of it that was used: \(cite(last))." }

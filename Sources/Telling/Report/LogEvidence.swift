@@ -109,7 +109,8 @@ package struct LogEvidence {
       case .heal: "Inferred from new contact"
       default: "Inferred"
       }
-    return "\(why): \(words.sometime(in: bounds))."
+    let last = events[fault].node == .network ? nil : lastLine(of: events[fault].node, until: bounds.lowerBound)
+    return "\(why): \(words.sometime(in: bounds, isAfterOwnLine: last != nil))."
   }
 
   /// The line right before the one in which a leader steps down, where that gives the reason: a message, or words of its own.

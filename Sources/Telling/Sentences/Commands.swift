@@ -171,8 +171,9 @@ struct TakesEffectOnce: Remark {
     let areOfOneRequest = command.request.attempts.count { $0.entry != nil } >= command.copies
     let number = areOfOneRequest ? ", under one request number" : ""
     let log = command.copies == 1 ? "" : ", though it is in the log \(Wording.times(command.copies))\(number)"
+    let late = command.request.wait?.givenUp.map { $0 < answer.at } == true ? ", when the client has given up" : ""
     return say(
-      "\(words.name(answer.node)) answers \(words.value(command.request.answer)): ",
+      "\(words.name(answer.node)) answers \(words.value(command.request.answer))\(late): ",
       "\(words.value(command.request.text)) takes effect once", "\(log).")
   }
 }

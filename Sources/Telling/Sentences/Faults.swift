@@ -230,9 +230,10 @@ struct WakesOutlived: Remark {
 
   func told(in words: Wording) -> Prose {
     let now = "\(words.name(leader.node)) \(words.lead.one)\(words.era("", leader.term))"
+    let news = leader.stretch.from < outage.stretch.from ? "and \(now) too" : "but \(now) by now"
     return say(
       "", "\(words.name(outage.node)) wakes",
-      " as \(words.leader.one)\(words.era("of", outage.ledTerm ?? .unknown)), but \(now) by now.")
+      " as \(words.leader.one)\(words.era("of", outage.ledTerm ?? .unknown)), \(news).")
   }
 }
 

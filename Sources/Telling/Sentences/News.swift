@@ -69,13 +69,16 @@ struct DecideBy: Headline {
   let nodes: Count
   /// Nil where nobody left anything to chance.
   let tosses: Count?
+  /// Whether some have decided before what is told.
+  let areSomeEarlier: Bool
 
   func wordings(in words: Wording) -> [String] {
     let count = decision.nodes.count
     let who =
       count == nodes.number ? Wording.all(nodes.number, "node") : Wording.share(count, of: nodes.number)
     let what = "“\(words.text(decision.what, limit: 16))”"
-    let (decide, when) = ("\(who) \(words.decide.form(count))", "by \(words.instant(decision.stretch.to))")
+    let verb = areSomeEarlier && count > 1 ? "have \(words.decide.done)" : words.decide.form(count)
+    let (decide, when) = ("\(who) \(verb)", "by \(words.instant(decision.stretch.to))")
     let coins = tosses.map {
       ["after \(Wording.count($0.number, "coin toss", plural: "coin tosses")), \(decide) \(what)"]
     }

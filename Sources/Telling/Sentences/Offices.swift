@@ -56,13 +56,19 @@ struct OfficeShared: Headline {
 
   func wordings(in words: Wording) -> [String] {
     let more = peak.map { ", \(Wording.count($0.leaders.count, "node")) for \(Wording.length(of: $0.stretch))" }
-    let length = Wording.length(of: shared.stretch) + (more ?? "")
+    let length = Self.length(of: shared.stretch, words) + (more ?? "")
     // Without names, the time of some would be read as all the time in which so many lead.
     let most = peak ?? shared
     return [
       "\(words.opening(shared.leaders)) \(words.lead.many) at once for \(length)",
-      "\(Wording.capitalised(Wording.count(most.leaders.count, words.leader))) at once for \(Wording.length(of: most.stretch))",
+      "\(Wording.capitalised(Wording.count(most.leaders.count, words.leader))) at once for \(Self.length(of: most.stretch, words))",
     ]
+  }
+
+  /// "the last 800 ms", of what only the end of a simulation ends.
+  private static func length(of stretch: Stretch, _ words: Wording) -> String {
+    let isLast = stretch.isOpen && !stretch.isEarlier && !stretch.isLater && !words.isOfLogs
+    return (isLast ? "the last " : "") + Wording.length(of: stretch)
   }
 }
 
@@ -131,6 +137,10 @@ struct TakesOffice: Remark {
     if outage != nil {
       let office = "\(words.leader.one)\(words.era("of", leadership.term))"
       return say("", "\(words.name(leadership.node)) comes back as \(office)", also + ".")
+    }
+    if case .steppedDown = leadership.ending, leadership.stretch.lengths.upperBound == .zero, !words.isOfLogs {
+      let office = "\(words.leader.one)\(words.era("of", leadership.term))"
+      return say("\(words.name(leadership.node)) becomes \(office), and ", "steps down at once", ".")
     }
     return say(
       "", "\(words.name(leadership.node)) becomes \(others.isEmpty ? "the " : "")\(words.leader.one)", also + ".")
