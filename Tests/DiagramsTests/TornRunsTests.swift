@@ -43,6 +43,11 @@ struct TornRunsTests: SpaceTimeCases {
   }
 
   @Test(arguments: seeds)
+  func `so has each of nine`(seed: UInt64) throws {
+    expectOutages(9, in: try scene(seed: seed, (1...9).flatMap { outage(at: 30 * $0 + seed) }))
+  }
+
+  @Test(arguments: seeds)
   func `a clock that goes wrong far from the outages has a remark`(seed: UInt64) throws {
     let cut = ["at: 160s, partition: [[leader, follower 1], [others]]", "at: 164s, heal: all"]
     let scene = try scene(seed: seed, outage(at: 150) + cut + ["at: 50s, clockRate: 130%, of: B"])

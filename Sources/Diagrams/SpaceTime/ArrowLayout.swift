@@ -81,7 +81,7 @@ struct ArrowLayouter {
     // Where lanes stand close, something of the line remains.
     let room = max(abs(to - from) / 2 - 4, 0)
     func end(_ instant: Instant, _ node: NodeID, _ across: Double, _ way: Double) -> Point {
-      let along = axes.time.extrapolated(instant) + nudges[arrow]
+      let along = axes.time.extrapolated(instant) + nudges[arrow, at: instant]
       // A line that began under the next lane would seem to come from there.
       let next = axes.positions.map { way * ($0 - across) }.filter { $0 > 0 }.min() ?? .infinity
       let offset = min(reach(of: node, along, way), room, max(next - Self.clearOfNextLane, next / 2))

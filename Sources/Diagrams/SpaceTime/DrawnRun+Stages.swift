@@ -93,17 +93,21 @@ extension DrawnRun {
   /// Those that a plot draws; without words, those that are long as a rule.
   func stages(on time: TimeMap, _ style: Panel.Style, beside lines: [Arrow]) -> [Stage] {
     guard !stages.isEmpty, !style.hasBars else { return [] }
-    guard style.labels == .none else { return showsChains ? stages(among: lines) : stages { _ in true } }
+    guard style.labels == .none, !doStagesExplain else {
+      return showsChains ? stages(among: lines) : stages { _ in true }
+    }
     return stages { alike in
       let lengths = alike.map { time.position($0.to) - time.position($0.from) }.sorted()
       return lengths[lengths.count / 2] >= Self.usualStage
     }
   }
 
-  /// Those that belong to these key messages: one begins before the plot, or with a line and not after the last remark. All, where a rule is broken:
-  /// how far each node has come is why.
+  /// Whether a rule is broken, and how far each node has come is why: then all are drawn.
+  private var doStagesExplain: Bool { !facts.violations.isEmpty && facts.liars.isEmpty }
+
+  /// Those that belong to these key messages: one begins before the plot, or with a line and not after the last remark.
   func stages(among lines: [Arrow]) -> [Stage] {
-    if !facts.violations.isEmpty, facts.liars.isEmpty { return stages { _ in true } }
+    if doStagesExplain { return stages { _ in true } }
     let (ends, last) = (Set(lines.flatMap { [$0.departure, $0.arrival] }), told.map(\.at).max() ?? to)
     let own = stages { alike in
       alike.contains { $0.from <= from || $0.from <= last && ends.contains(NodeStep(node: $0.node, at: $0.from)) }

@@ -47,6 +47,7 @@ struct GistStrip {
       $0.messageClass == .append && plain.story.contains($0.end)
         && overview.story.isStoppedWithoutWall($0, among: lanes)
     }
+    if !zooms.isEmpty { losses += Self.unheardReplies(among: between, on: lanes, overview) }
     // What is lost by chance on its way around a wall is a tick: at the wall it would seem to die of the cut.
     losses += between.filter { [story = overview.story] in
       $0.isLostByChance && story.contains($0.end) && story.piercesWall($0, among: lanes)
@@ -137,6 +138,23 @@ struct GistStrip {
       return isNeeded && !overview.story.hasFlappingLinks
         || arrow.isLostByChance && !overview.story.isLostOnWayToFallen(arrow)
           && !zooms.contains { $0.arrows.contains(arrow) }
+    }
+  }
+
+  /// Of the replies that a cut without a wall keeps from a leader that can commit no more, as many as stand apart: they are why.
+  private static func unheardReplies(among arrows: [Arrow], on lanes: [NodeID], _ overview: Overview) -> [Arrow] {
+    let story = overview.story
+    let stopped = arrows.filter { reply in
+      reply.messageClass == .ok && story.contains(reply.end) && story.isStoppedWithoutWall(reply, among: lanes)
+        && story.facts.leaderships.contains { $0.node == reply.target && $0.stretch.holds(at: reply.end) }
+        && !story.facts.writable.contains { $0.node == reply.target && $0.stretch.holds(at: reply.end) }
+    }
+    var last: [NodeID: Double] = [:]
+    return stopped.sorted { ($0.landing, $0.message) < ($1.landing, $1.message) }.filter { reply in
+      let place = overview.time.position(reply.landing)
+      guard place - (last[reply.target] ?? -.infinity) >= narrowestComb / 2 else { return false }
+      last[reply.target] = place
+      return true
     }
   }
 

@@ -21,9 +21,12 @@ extension Legend {
       sample.provenance = .logged
       let weight = panels.first?.penWeight ?? .fine
       var pen = Panel.Pen(sample, weight == .overview ? .fine : weight, theme: theme)
-      let own = panels[0].pen(for: drawn[0], theme)
+      let holder = kind == .other ? panels.first { $0.arrows.contains { $0.arrow == drawn[0].arrow } } : nil
+      let own = (holder ?? panels[0]).pen(for: drawn[0], theme)
       if panels[0].story.isChronicle { (pen.color, pen.head) = (own.color, own.head) }
-      if kind == .other, own.dash.isEmpty, pen.dash == Panel.Pen.dashOfOther { (pen.color, pen.dash) = (own.color, []) }
+      if kind == .other, [[], Panel.Pen.dashOfOther].contains(own.dash) {
+        (pen.color, pen.dash) = (own.color, own.dash)
+      }
       // There colours tell values, and heads tell kinds.
       if panels.allSatisfy({ $0.usualValue != nil }) { pen.color = theme.append }
       return messageEntry(words(of: ofKind), pen, hasHead: drawn.contains(where: \.reachesTarget), theme)

@@ -52,6 +52,10 @@ extension Panel {
     }
     // That it is false, its tint says too.
     if lies.contains(where: { $0.arrow == arrow }) { return words.filter { $0.contains(value) } + [value] }
+    // News that ride along are not what a question asks about.
+    if arrow.messageClass == .ask, arrow.lie == nil, story.hasRidingNews(value) {
+      return words.filter { !$0.hasSuffix(" " + value) }
+    }
     // One that all of them carry says less than what they are called.
     let isCommon = arrows.allSatisfy { $0.arrow.detail == value }
     guard arrow.lie == nil, !isCommon else { return words }
@@ -177,5 +181,13 @@ extension Panel {
     // What begins a view is not named after the commit that comes with it.
     let begins = story.facts.leaderships.contains { $0.node == arrow.source && $0.stretch.from == arrow.start }
     return begins ? "" : story.commitment(broughtBy: arrow).map(words(ofCommit:)) ?? ""
+  }
+}
+
+extension DrawnRun {
+  /// Whether routine messages carry these words too, where nothing is stored or decided. O(messages).
+  fileprivate func hasRidingNews(_ words: String) -> Bool {
+    !facts.tellsOfDecisions && !dialect.capabilities.has(.registers)
+      && arrows.contains { $0.isRoutine && $0.detail == words }
   }
 }

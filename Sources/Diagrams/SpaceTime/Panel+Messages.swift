@@ -102,6 +102,12 @@ extension Panel {
   /// The pen of its kind, as broad as the message matters among the others.
   func pen(for layout: ArrowLayout, _ theme: Theme) -> Pen {
     var pen = Pen(layout.arrow, penWeight, theme: theme)
+    // Where none of its kind arrives, no head tells it from a heartbeat.
+    if layout.arrow.messageClass == .other, layout.arrow.isLost, pen.dash.isEmpty,
+      arrows.allSatisfy({ $0.arrow.messageClass != .other || $0.arrow.isLost })
+    {
+      pen.dash = Pen.dashOfOther
+    }
     // Black and bold is the news of a decision; the steps of a leader's protocol must not outweigh its votes.
     if penWeight == .gist, layout.arrow.messageClass == .other, story.showsGist, story.facts.decided.isEmpty {
       (pen.color, pen.labelWeight) = (theme.muted, .medium)

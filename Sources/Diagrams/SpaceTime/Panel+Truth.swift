@@ -13,14 +13,16 @@ extension Panel {
     }
     let nudges = Nudges(of: arrows.map(\.arrow), in: story, on: axes)
     for arrow in arrows.map(\.arrow) {
-      let nudge = axes.point(along: nudges[arrow], across: 0)
+      func place(_ stamp: Instant, _ node: NodeID) -> Point {
+        axes.point(stamp, node) + axes.point(along: nudges[arrow, at: stamp], across: 0)
+      }
       if arrow.fate != .unsent, isSeen(arrow.start) {
         truth.ends.append(
-          .init(message: arrow.message, isArrival: false, place: axes.point(arrow.start, arrow.source) + nudge))
+          .init(message: arrow.message, isArrival: false, place: place(arrow.start, arrow.source)))
       }
       if arrow.fate == .received || arrow.fate == .unsent, isSeen(arrow.landing) {
-        let place = axes.point(arrow.landing, arrow.target) + nudge
-        truth.ends.append(.init(message: arrow.message, isArrival: true, place: place, waits: arrow.wait > .zero))
+        let arrival = place(arrow.landing, arrow.target)
+        truth.ends.append(.init(message: arrow.message, isArrival: true, place: arrival, waits: arrow.wait > .zero))
       }
     }
     truth.losses = arrows.compactMap(loss)

@@ -189,9 +189,10 @@ struct Passage {
   /// Where it shows what the headline is about, and that is a command whose first leader has crashed with it: the round by which the
   /// command got into the logs, on the same lanes.
   func firstRound(of gist: Gist, in story: DrawnRun) -> Passage? {
-    guard story.caption.focus.map(window.contains) ?? false, let crash = story.facts.outages.first?.stretch.from,
-      crash < window.from,
-      let asked = story.facts.requests.compactMap(\.attempts.first?.at).last(where: { $0 < crash }),
+    guard story.caption.focus.map(window.contains) ?? false, let outage = story.facts.outages.first,
+      case let crash = outage.stretch.from, crash < window.from,
+      let attempt = story.facts.requests.compactMap(\.attempts.first).last(where: { $0.at < crash }),
+      attempt.node == outage.node || outage.ledTerm != nil, case let asked = attempt.at,
       story.contains(asked), crash - asked < story.typicalLatency * 3,
       let round = gist.exchanges.first(where: { $0.from == asked }), round.to < window.from
     else { return nil }

@@ -228,7 +228,11 @@ struct PlainStrip {
   private func heaped(among ticked: [Arrow]) -> [Arrow] {
     if overview.story.isToldByCoins { return ticked.filter { !$0.isLost } }
     guard overview.story.facts.hasRoles, overview.order.count > 3 else { return [] }
-    let heard = Set(RoundTicks(among: ticked, in: overview, terms: .all).arrows)
+    var heard = Set(RoundTicks(among: ticked, in: overview, terms: .all).arrows)
+    // What one leader hears of another has all its ticks, or none.
+    if ticks.arrows.contains(where: overview.story.reachesLeader) {
+      heard.formUnion(ticked.filter { $0.messageClass == .append && overview.story.reachesLeader($0) })
+    }
     // A request that is passed on to all would seem to reach nobody, if its one loss were all that is drawn of it.
     let relays = Set(
       Set(lines).subtracting(ticked).filter { $0.isLost && [.client, .other].contains($0.messageClass) }.map(

@@ -42,13 +42,10 @@ struct RoundTicks {
   init(among arrows: [Arrow], in overview: Overview, terms: Panel.Style.Terms) {
     let (story, time) = (overview.story, overview.time)
     hasCrosses = true
-    let pills = (terms == .all ? story.nodeEvents : [:]).mapValues { events in
-      // Without terms, who only follows another node than before has no pill for that.
-      let states = events.filter { $0.kind == .state }
-      let changes = zip([nil] + states, states).filter { $1.term.isKnown ? $0?.term != $1.term : $0?.role != $1.role }
-        .map(\.1.time)
-      return [time.start] + changes.filter(story.contains).map(time.position)
-    }
+    let pills = Dictionary(
+      uniqueKeysWithValues: (terms == .all ? overview.order : []).map { node in
+        (node, Lane(node, in: story).terms.map { time.position($0.at) })
+      })
     func isAtPill(_ arrow: Arrow) -> Bool {
       pills[arrow.target]?.contains { abs($0 - time.position(arrow.landing)) < Metrics.pillMinimumWidth / 2 + 3 }
         == true
@@ -125,11 +122,16 @@ struct RoundTicks {
       let endsRibbon = hasCrosses && ribbon?.to == arrow.landing && arrow.end < panel.story.to
       let place = panel.axes.point(arrow.landing, arrow.target) + Point(endsRibbon ? 1 : 0, 0)
       let isOnPill = panel.pills.contains { $0.rect?.inset(by: -2).contains(place) ?? false }
-      // The sign of a broken rule is broader than a ribbon.
-      let sign = panel.marks.first { $0.kind == .violation && $0.rect.inset(by: -2).contains(place) }
-      let clearance = ribbon != nil && !endsRibbon || isOnPill ? panel.style.ribbon + 1.5 : 2
-      let rect = Self.tick(
-        at: place, clearance: sign.map { $0.rect.height / 2 + 2.5 } ?? clearance, isLost: arrow.isLost)
+      var clearance = ribbon != nil && !endsRibbon || isOnPill ? panel.style.ribbon + 1.5 : 2
+      // The sign of a broken rule is broader than a ribbon; beside the lane, it leaves only the place below it.
+      let signs = panel.marks.filter { $0.kind == .violation }.map(\.rect)
+      let usual = Self.tick(at: place, clearance: clearance, isLost: arrow.isLost).center
+      if let sign = signs.first(where: { $0.inset(by: -2).contains(place) }) {
+        clearance = sign.height / 2 + 2.5
+      } else if signs.contains(where: { $0.contains(usual) }) {
+        clearance = 2
+      }
+      let rect = Self.tick(at: place, clearance: clearance, isLost: arrow.isLost)
       let tag = Tag(.mark, node: panel.story.timeline.name(arrow.target), style: arrow.isLost ? "round lost" : "round")
       return Self.draw(rect, as: look(of: arrow), tag, on: &canvas)
     }

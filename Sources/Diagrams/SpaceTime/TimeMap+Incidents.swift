@@ -13,7 +13,11 @@ extension TimeMap {
   /// In less than this, the signs of a fault and of its end touch; in pixels.
   private static let roomOfSigns = 20.0
   /// The width of one of many tears, and of the routine before and after it, in pixels. Who leads when a fault comes is seen after it.
-  private static let narrow = (fold: 26.0, before: 7.0, after: 19.0)
+  private static let narrow: Margins = (fold: 26, before: 7, after: 19)
+  /// The least that they can be, where some routine would else be left that dwarfs every incident.
+  private static let narrowest: Margins = (fold: 22, before: 9, after: 11)
+
+  private typealias Margins = (fold: Double, before: Double, after: Double)
 
   /// In a shorter fault, single messages are seen and tell of it.
   private static let latenciesOfLongFault: Int64 = 1_000
@@ -48,7 +52,8 @@ extension TimeMap {
     if isCramped, let pauses = story.pausesBetweenIncidents(and: marked, isWorkRoutine: true) {
       let few = TimeMap(story, tearingSomeOf: pauses, start: start, length: length)
       let many = TimeMap(story, tearingManyOf: pauses, start: start, length: length)
-      for case let other? in [few, many] where isCramped && other.scale > 3 * scale { torn = other }
+      let most = TimeMap(story, tearingManyOf: pauses, in: Self.narrowest, start: start, length: length)
+      for case let other? in [few, many, most] where isCramped && other.scale > 3 * scale { torn = other }
     }
     // Nor is a long fault worth being to scale where that makes hairlines of the others, or of every standstill.
     let standstill = story.facts.unwritable.filter { !$0.isStartUp }.map(\.length.microseconds).max()
@@ -65,7 +70,8 @@ extension TimeMap {
     // A note in quiet time needs room for its flag, and no routine round it.
     let chosen = Array(pauses.prefix(torn?.folds.count ?? 0))
     if story.facts.notes.contains(where: { chosen.map(\.to).contains($0.at) && chosen.map(\.from).contains($0.at) }),
-      let narrow = TimeMap(story, tearingManyOf: chosen, before: Self.roomOfDisc, start: start, length: length),
+      case let margins = (Self.narrow.fold, Self.roomOfDisc, Self.narrow.after),
+      let narrow = TimeMap(story, tearingManyOf: chosen, in: margins, start: start, length: length),
       narrow.scale > 1.15 * scale
     {
       torn = narrow
@@ -76,9 +82,9 @@ extension TimeMap {
 
   /// With as many tears as gain a twentieth each, and little routine beside each; `pauses` come longest first.
   private init?(
-    _ story: DrawnRun, tearingManyOf pauses: [Pause], before: Double = narrow.before, start: Double, length: Double
+    _ story: DrawnRun, tearingManyOf pauses: [Pause], in margins: Margins = narrow, start: Double, length: Double
   ) {
-    let (fold, _, after) = Self.narrow
+    let (fold, before, after) = margins
     func room(_ count: Int) -> Double { length - Double(count) * (fold + before + after) }
     func scale(_ count: Int) -> Double { room(count) / Double(story.rest(without: pauses.prefix(count))) }
     let counts = (0...pauses.count).prefix { room($0) >= length / 5 }
@@ -317,6 +323,14 @@ extension DrawnRun {
 }
 
 extension TimeMap {
+  /// Whether a tear would cover a part of the sign at an instant that it does not hide.
+  func isAtTear(_ instant: Instant) -> Bool {
+    folds.contains { fold in
+      instant <= fold.from && fold.start - position(instant) < Self.roomOfSigns / 2
+        || fold.to <= instant && position(instant) - fold.end < Self.roomOfSigns / 2
+    }
+  }
+
   /// The messages of which no fold hides a part.
   func withoutFolded(_ arrows: [Arrow]) -> [Arrow] {
     folds.isEmpty

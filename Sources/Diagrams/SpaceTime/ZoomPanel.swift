@@ -148,7 +148,7 @@ struct ZoomPanel {
     (self.part, arrows, omitted) = (part, chain, Self.nodes(of: story, without: order))
     let anchors = (instants + part.changes).sorted()
     let breaths = zip(anchors, anchors.dropFirst()).filter { $1 - $0 < story.typicalLatency * 2 }
-    let plan = TimeMap.Plan(
+    var plan = TimeMap.Plan(
       from: window.from, to: window.to, anchors: anchors,
       flights: chain.map { ($0.start, $0.end) } + breaths.map { (from: $0, to: $1) }, repeats: [], margin: 46,
       foldLength: Metrics.rightFold, threshold: 0, maximumFolds: 3, shortestTail: window.to - window.from)
@@ -158,7 +158,12 @@ struct ZoomPanel {
     // A wait is better seen whole, as long as messages are still slanted.
     let untorn = TimeMap(whole, start: start, length: length, largestShare: 1)
     let isSlanted = Double(story.typicalLatency.microseconds) * untorn.scale >= 22
-    let time = isSlanted ? untorn : TimeMap(plan, start: start, length: length, largestShare: 0.15)
+    var time = isSlanted ? untorn : TimeMap(plan, start: start, length: length, largestShare: 0.15)
+    let halved = part.drawnInstants.filter(time.isAtTear)
+    if !halved.isEmpty {
+      plan.anchors = (anchors + halved).sorted()
+      time = TimeMap(plan, start: start, length: length, largestShare: 0.15)
+    }
     frame = RightFrame(part, order: order, time: time, gap: max(Self.gap(between: order, of: part), 54))
   }
 

@@ -290,7 +290,14 @@ struct SpreadMap {
 
 extension SpreadData {
   fileprivate var wordsForCutLink: String {
-    let way = seen.cuts.allSatisfy(\.oneWay) ? " one way" : ""
+    // Another cut may stop the way back.
+    func mutes(_ cut: Cut, targetsOf other: Cut) -> Bool {
+      !Set(cut.sides[0]).isDisjoint(with: other.sides.dropFirst().joined())
+    }
+    let isOneWay = seen.cuts.allSatisfy { cut in
+      cut.oneWay && !seen.cuts.contains { mutes(cut, targetsOf: $0) && mutes($0, targetsOf: cut) }
+    }
+    let way = isOneWay ? " one way" : ""
     if seen.cuts.contains(where: { !$0.stretch.isOpen }) { return "link cut\(way) for a time" }
     if seen.cuts.contains(where: { $0.stretch.from > spread.stretch.from }) {
       return "link cut\(way) from some time on"

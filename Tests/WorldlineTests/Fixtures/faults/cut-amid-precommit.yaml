@@ -1,0 +1,9 @@
+protocol: three-phase-commit
+nodes: [coord, orders, stock, billing, ship]
+duration: 900ms
+events:
+  - {at: 10ms, propose: checkout, to: coord}
+  - {at: 37ms, partition: [[coord, orders], [others]]}
+  - {at: 60ms, crash: stock}
+  - {at: 500ms, heal: all}
+  - {at: 600ms, restart: stock}
