@@ -28,4 +28,6 @@ public struct MilestoneWords: Hashable, Sendable {
   public var establishes = false
   /// Whether the note says that the node of which it speaks is down, which may be wrong.
   public var declaresDown = false
+  /// Whether the note says that its node no longer suspects the one of which it speaks.
+  public var endsSuspicion = false
 }

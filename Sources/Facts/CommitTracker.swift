@@ -197,6 +197,8 @@ struct CommitTracker {
   private var overwritten: [Overwriting] = []
   private var entries: [UncommittedEntry] = []
   private var entryOfSlot: [Slot: Int] = [:]
+  /// A witness keeps the place and the term of an entry, and not what it says.
+  private var entryOfPosition: [ClientRequest.Position: Int] = [:]
   private var committed: Set<Int> = []
   /// Every value that anybody committed: where a rule is broken, more than one for an index.
   private var committedValues: Set<LabelID> = []
@@ -274,16 +276,17 @@ struct CommitTracker {
     {
       giveUp(old, at: entry.index, for: entry.value, event)
     }
-    guard entry.value != .empty else { return }
-    place(entry, event)
+    let position = ClientRequest.Position(index: entry.index, term: entry.term)
     let slot = Slot(index: entry.index, value: entry.value)
-    if let known = entryOfSlot[slot] {
+    if entry.value != .empty { place(entry, event) }
+    if let known = entry.value == .empty ? entryOfPosition[position] : entryOfSlot[slot] {
       if !entries[known].holders.contains(event.node) {
         entries[known].holders.append(event.node)
         entries[known].lastHeld = event.time
       }
-    } else {
+    } else if entry.value != .empty {
       entryOfSlot[slot] = entries.count
+      if entry.term.isKnown { entryOfPosition[position] = entries.count }
       entries.append(
         UncommittedEntry(index: entry.index, value: entry.value, at: event.time, holders: [event.node]))
     }

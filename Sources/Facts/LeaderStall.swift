@@ -112,7 +112,7 @@ package struct LeaderStall: Hashable, Fact {
   }
 }
 
-/// Which nodes stall at each point of a pass over the events. Only their ends tell stalls from short waits, so they are found beforehand.
+/// Which nodes stall, or are in an ``IdleEnding``, at each point of a pass over the events. Only their ends tell stalls from short waits, so they are found beforehand.
 struct StallTracker {
   private let stalls: [LeaderStall]
   /// By the place of each event with which one begins or ends: who stalls after it.
@@ -120,8 +120,11 @@ struct StallTracker {
 
   init(_ timeline: Timeline, _ dialect: Dialect) {
     stalls = LeaderStall.all(in: timeline, dialect)
-    var (coming, running) = (stalls[...], [LeaderStall]())
-    for index in stalls.flatMap({ [$0.events.lowerBound, $0.events.upperBound] }).sorted() {
+    let all: [(node: NodeID, events: Range<Int>)] =
+      stalls.map { ($0.node, $0.events) }
+      + IdleEnding.all(in: timeline, dialect).map { ($0.node, $0.events) }
+    var (coming, running) = (all.sorted { $0.events.lowerBound < $1.events.lowerBound }[...], all[..<0])
+    for index in all.flatMap({ [$0.events.lowerBound, $0.events.upperBound] }).sorted() {
       while coming.first?.events.lowerBound == index { running.append(coming.removeFirst()) }
       running.removeAll { !$0.events.contains(index) }
       turns[index] = Set(running.map(\.node))
@@ -130,7 +133,7 @@ struct StallTracker {
 
   /// Nil where the event changes nothing about that.
   func nodes(stallingAfter index: Int) -> Set<NodeID>? {
-    stalls.isEmpty ? nil : turns[index]
+    turns.isEmpty ? nil : turns[index]
   }
 
   func finish(at end: Instant) -> [LeaderStall] {

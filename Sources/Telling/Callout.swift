@@ -1,3 +1,4 @@
+import Facts
 public import Timelines
 
 /// A remark that belongs to an instant, and perhaps to a node.
@@ -29,7 +30,9 @@ public struct Callout: Hashable, Sendable {
   /// Whether it only says what the messages are for that leave its node at its instant: without any of them it would point at nothing.
   package var tellsSending = false
   /// Whether it counts the votes of an election that nobody wins. Its instant is that of the last answer, and it holds without that being drawn.
-  package var tellsTally = false
+  package var tellsTally: Bool { tallied != nil }
+  /// The term of that election.
+  package private(set) var tallied: Term?
   /// The kind of the event of which it tells, where that is the first of its kind at its instant, and not what comes of it.
   var cause: EventKind?
   /// Whose attempt it says to be refused: the next refusal to that node tells why, and the line of its own instant does not.
@@ -42,6 +45,8 @@ public struct Callout: Hashable, Sendable {
   var tellsStepDown = false
   /// Whether it tells that a leader makes way.
   package var tellsHandover: Bool { cause == .transfer }
+  /// Whether it tells that its node falls or comes back.
+  package var tellsFallOrReturn = false
   /// Whether it says no more than for how long a node is down or paused, and that this does no harm.
   package var tellsOnlyOutage = false
   /// Whether it is a note that the author has written into the run, or counts such notes: it stays where remarks are switched off.
@@ -86,7 +91,8 @@ public struct Callout: Hashable, Sendable {
       default: []
       }
     tellsStepDown = draft.sentence is GivesUp || draft.sentence is StepsDownOnMessage
-    tellsTally = draft.sentence is VotesSplit
+    tallied = (draft.sentence as? VotesSplit)?.election.term
+    tellsFallOrReturn = draft.outage != nil || roughKinds.contains(.crash) || roughKinds.contains(.restart)
     tellsOnlyOutage = ((draft.sentence as? DoesNoHarm)?.fault ?? draft.sentence) is OutagePasses
     brief = (draft.sentence as? any RemarkOnMessage).map { words.opened($0.toldBriefly(in: words)) }
   }

@@ -145,7 +145,8 @@ extension Wording {
 
   /// " Two of three are needed: ".
   func needed(_ majority: Majority) -> String {
-    majority.isKnown ? " \(Self.capitalised(share(majority))) are needed: " : " That is "
+    if majority.isJoint { return " Old and new voters are counted apart: " }
+    return majority.isKnown ? " \(Self.capitalised(share(majority))) are needed: " : " That is "
   }
 
   /// "two votes".

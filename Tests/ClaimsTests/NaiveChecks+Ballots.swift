@@ -64,8 +64,12 @@ extension NaiveChecks {
       }
       let asked = run.messages.values.filter { $0.source == manager && $0.sent < at }.map(\.target)
       let silent = run.nodes.filter { asked.contains($0) && !messages("receive").map(\.source).contains($0) }
+      let stopped = before.filter { $0.kind == "drop" && $0.text("cause") == "partition" }
+        .compactMap { $0.number("message") }.compactMap { run.messages[$0] }
+      let areCutOff = silent.allSatisfy { node in stopped.contains { Set([$0.source, $0.target]) == [node, manager] } }
       return at == run.events("decide", on: manager).first?.time && claim["nodes"].texts == silent
-        && !before.contains { ["drop", "crash", "pause"].contains($0.kind) }
+        && claim["cut_off"].flag == areCutOff
+        && !before.contains { ["crash", "pause"].contains($0.kind) && $0.node == manager }
         && run.events("receive", on: manager).allSatisfy { $0.time <= at || $0.time - ($0.number("waited") ?? 0) >= at }
     },
     "still wait": { run, claim in

@@ -170,6 +170,7 @@ enum NaiveChecks {
         settings["acceptances"].text ?? settings.list.first { $0.texts.first == "acceptances" }?.texts.last
       let size = acceptances.flatMap { Int($0) }.map { count + 1 - min($0, count) } ?? run.quorum(of: count)
       guard claim["voters"] == .null || claim["voters"].list.map(\.texts) == halves else { return false }
+      if claim["joint"].flag, halves.count != 2 { return false }
       guard claim["known"].flag else { return claim["of"].number == count && claim["majority"] == .null }
       return claim["of"].number == count && claim["majority"].number == size && halves.count == 1
         && node.map(halves[0].contains) ?? true
@@ -320,8 +321,13 @@ enum NaiveChecks {
         && !run.events.prefix(place).contains { $0.kind == "commit" && $0.number("index") == index }
     },
     "is not committed": { run, claim in
-      let appended = run.events("append").filter {
-        $0.number("index") == claim["index"].number && $0.text("value") == claim["value"].text
+      let there = run.events("append").filter { $0.number("index") == claim["index"].number }
+        .drop { $0.text("value") != claim["value"].text }
+      // A witness holds it without its value.
+      let appended = there.filter {
+        $0.text("value") == claim["value"].text
+          || ($0.text("value") ?? "").isEmpty && $0.number("term") != nil
+            && $0.number("term") == there.first?.number("term")
       }
       let holders = appended.compactMap(\.node).reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }
       return appended.first?.time == claim["at_us"].number && !appended.isEmpty && holders == claim["holders"].texts

@@ -71,7 +71,7 @@ final class NaiveRun {
     }
     events = all.filter { $0.time <= last && !isGrouped($0) }
     grouped = all.filter { $0.time <= last && isGrouped($0) }
-    leaderStalls = Self.leaderStalls(among: isSimulated ? all : [], end: wholeEnd)
+    leaderStalls = isSimulated ? Self.leaderStalls(among: all, end: wholeEnd) + Self.idleEndings(among: all) : []
     deadLinks = Self.deadLinks(among: all, until: wholeEnd)
     self.begin = begin
     end = min(last, wholeEnd)

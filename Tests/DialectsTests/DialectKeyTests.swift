@@ -59,6 +59,7 @@ struct DialectKeyTests {
 
   @Test func `a milestone declares a node down only where it says so`() throws {
     #expect(try read("milestones: {a: cut, b: {declares-down: true}}").milestones.map(\.declaresDown) == [false, true])
+    #expect(try read("milestones: {a: x, b: {ends-suspicion: true}}").milestones.map(\.endsSuspicion) == [false, true])
   }
 
   @Test func `a milestone establishes a leader only where it says so`() throws {

@@ -139,8 +139,9 @@ extension DialectReader {
       } else {
         let map = try DialectMap(
           value, file: file,
-          expected: "a word, or a table with word, tells, marked, joined, establishes and declares-down")
-        try map.allow(["word", "tells", "marked", "joined", "establishes", "declares-down"])
+          expected: "a word, or a table with word, tells, marked, joined, establishes, declares-down and ends-suspicion"
+        )
+        try map.allow(["word", "tells", "marked", "joined", "establishes", "declares-down", "ends-suspicion"])
         milestone.word = try text(map, "word", upTo: 24)
         let tells = try choice(map, "tells", of: MilestoneWords.Telling.allCases.map(\.rawValue))
         milestone.tells = tells.flatMap(MilestoneWords.Telling.init) ?? .remark
@@ -148,6 +149,7 @@ extension DialectReader {
         milestone.isJoined = try choice(map, "joined", of: ["true", "false"]) == "true"
         milestone.establishes = try choice(map, "establishes", of: ["true", "false"]) == "true"
         milestone.declaresDown = try choice(map, "declares-down", of: ["true", "false"]) == "true"
+        milestone.endsSuspicion = try choice(map, "ends-suspicion", of: ["true", "false"]) == "true"
       }
       own.append(milestone)
     }

@@ -125,7 +125,9 @@ extension Majority: Fact {
       ] + (counter.map { [.init("for", .nodes([$0.node])), .init("at", .time($0.at))] } ?? []) + named)
   }
 
-  private var named: [Claim.Argument] { voters.isEmpty ? [] : [.init("voters", .sides([voters]))] }
+  private var named: [Claim.Argument] {
+    (voters.isEmpty ? [] : [.init("voters", .sides([voters]))]) + (isJoint ? [.init("joint", .flag(true))] : [])
+  }
 }
 
 extension DecisiveLoss: Claimable {

@@ -45,6 +45,8 @@ public struct Majority: Hashable, Sendable {
   /// Of whom it is a majority, where that has not always been of all; otherwise empty, as in a joint configuration and where
   /// nodes are left out.
   package var voters: [NodeID] = []
+  /// Whether it takes one of the old voters and one of the new.
+  package var isJoint = false
   /// Who counts, and when; nil where all nodes count the same voters.
   var counter: Counter?
 
@@ -71,7 +73,7 @@ public struct Majority: Hashable, Sendable {
     let members = facts.membership(of: node, at: time)
     self.init(among: members.electors.count, facts)
     guard !facts.ownMemberships.isEmpty else { return }
-    counter = Counter(node: node, at: time)
+    (counter, isJoint) = (Counter(node: node, at: time), !members.outgoing.isEmpty)
     let wereOthers = facts.ownMemberships.joined().contains { $0.from <= time && $0.members.halves != [facts.nodeIDs] }
     if wereOthers, members.outgoing.isEmpty, facts.shown == nil { voters = members.voters }
     isKnown = isKnown && members.outgoing.isEmpty && members.voters.contains(node)
@@ -97,6 +99,7 @@ extension Episodes {
   package func majority(of nodes: [NodeID], at time: Instant) -> Majority {
     var common = majority(of: nodes[0], at: time)
     let voters = Set(nodes.map { facts.membership(of: $0, at: time).halves })
+    common.isJoint = common.isJoint && voters.count == 1
     common.isKnown = voters.count == 1 && nodes.allSatisfy { majority(of: $0, at: time).isKnown }
     return common
   }

@@ -85,11 +85,11 @@ extension Episodes {
     return absences.count == silent.count ? absences : []
   }
 
-  /// Of a simulated manager that aborts though nothing has gone wrong: whom it has asked and has not heard by then. O(events).
+  /// Of a simulated manager that has run all the time, and is the first to abort: whom it has asked and has not heard by then. O(events).
   package func overdueVotes(in transaction: Transaction) -> OverdueVotes? {
     guard let decision = facts.decided.first, decision.node == transaction.manager,
       facts.text(decision.value) == RunFacts.abort, !facts.isImported, facts.begin == .zero, facts.liars.isEmpty,
-      facts.faults.allSatisfy({ $0.from > decision.at })
+      !facts.outages.contains(where: { $0.node == decision.node && $0.stretch.from <= decision.at })
     else { return nil }
     // A vote may have come, and wait for a manager that is busy.
     guard
@@ -97,15 +97,20 @@ extension Episodes {
         ["disk", "service"].contains($0.key) && Elapsed(parsing: $0.value) != .zero
       })
     else { return nil }
-    var (asked, heard) = (Set<NodeID>(), Set<NodeID>())
-    for event in facts.events(from: .zero, to: decision.at).prefix(while: { $0.kind != .decide }) {
-      if event.kind == .drop { return nil }
-      guard event.node == decision.node, event.isMessage else { continue }
+    var (asked, heard, parted) = (Set<NodeID>(), Set<NodeID>(), Set<NodeID>())
+    for event in facts.events(from: .zero, to: decision.at).prefix(while: { $0.kind != .decide }) where event.isMessage
+    {
       let message = facts.message(event.message)
-      if event.kind == .send { asked.insert(message.target) } else { heard.insert(message.source) }
+      let ends = [message.source, message.target]
+      switch event.kind {
+      case .send where event.node == decision.node: asked.insert(message.target)
+      case .receive where event.node == decision.node: heard.insert(message.source)
+      case .drop where event.cause == .partition && ends.contains(decision.node): parted.formUnion(ends)
+      default: break
+      }
     }
     let nodes = asked.subtracting(heard).sorted()
-    return nodes.isEmpty ? nil : OverdueVotes(decision: decision, nodes: nodes)
+    return nodes.isEmpty ? nil : OverdueVotes(decision: decision, nodes: nodes, areCutOff: parted.isSuperset(of: nodes))
   }
 
   /// Who was prepared and did not hear the decision of the manager by the end; nil when all did.
@@ -127,10 +132,13 @@ package struct OverdueVotes: Hashable, Claimable {
   package var decision: Decision
   /// In node order.
   package var nodes: [NodeID]
+  /// Whether a cut has stopped the question to each of them, or its answer.
+  package var areCutOff: Bool
 
   package var claims: [Claim] {
     let fields: [Claim.Argument] = [
       .init("manager", .node(decision.node)), .init("at", .time(decision.at)), .init("nodes", .nodes(nodes)),
+      .init("cut_off", .flag(areCutOff)),
     ]
     return [decision.claim, Claim("lacks votes", fields)]
   }

@@ -51,7 +51,7 @@ extension RunFacts {
   package func missesMajority(_ lead: Leadership) -> Bool {
     let step = events(from: lead.stretch.to, to: lead.stretch.to)
     return step.indices.contains {
-      step[$0].kind == .state && step[$0].node == lead.node && timeline.reasonCode(ofEvent: $0) == "heard-no-majority"
+      step[$0].kind == .state && step[$0].node == lead.node && timeline.reasonCode(ofEvent: $0) == Leadership.lostQuorum
     }
   }
 

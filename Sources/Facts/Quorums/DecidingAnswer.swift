@@ -35,6 +35,10 @@ extension RunFacts {
     }
     return cuts.reduce(into: []) { unasked, cut in
       var parted = Set(quorum.late.filter { cut.separates(quorum.decider, from: $0) })
+      // A manager decides when its time is up, and not on an answer; who is prepared by then has needed no more asking.
+      if quorum.kind == .transaction {
+        parted.subtract((transaction?.prepared ?? []).filter { $0.at <= quorum.at }.map(\.node))
+      }
       guard !parted.isEmpty else { return }
       var questions: Set<MessageID> = []
       for event in events(from: asking(for: quorum), to: cut.stretch.to) {

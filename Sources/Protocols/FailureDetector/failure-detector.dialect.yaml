@@ -8,7 +8,7 @@ settings:
   detector=exponential: φ accrual with exponential intervals
 strip: none
 milestones:
-  trusts: {word: trusts, tells: headline}
+  trusts: {word: trusts, tells: headline, ends-suspicion: true}
   adapts: adapts
 # Those who watch; the one that is watched only beats.
 machine:

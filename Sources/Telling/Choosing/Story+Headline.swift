@@ -28,6 +28,11 @@ extension Story {
       }
     }
     if let served = clientsServed(), let title = served.title(in: words) { return (served, title) }
+    if !remarksOnTurningAway().isEmpty, let refusal = weightiestRemark(where: { $0 is Answers }),
+      let title = refusal.title(in: words)
+    {
+      return (refusal, title)
+    }
     let operations = facts.timeline.operations
     if !operations.isEmpty, run.isWhole || facts.isImported, facts.messages.sent + facts.messages.unsent == 0 {
       let done = OperationsCounted(operations: Count("operations", operations.count))
@@ -190,7 +195,13 @@ extension Story {
     let begun = facts.outages.filter { !$0.stretch.isEarlier }
     let crashes = Count("crashes", begun.count { $0.kind == .crash })
     let stops = Count("stops", begun.count { $0.kind == .stop })
-    if majority.isKnown, run.isWhole, facts.highestCommit == 0, facts.requests.count > (isAboutIncidents ? 1 : 0) {
+    // Commands that only followers are asked for would not be committed without any fault either.
+    let areMisdirected =
+      isAboutIncidents && !facts.writable.isEmpty
+      && facts.requests.allSatisfy { $0.isRefused && $0.attempts.allSatisfy { $0.entry == nil } }
+    if majority.isKnown, run.isWhole, facts.highestCommit == 0, facts.requests.count > (isAboutIncidents ? 1 : 0),
+      !areMisdirected
+    {
       return NothingCommitted(requests: Count("requests", facts.requests.count))
     }
     let standstills = facts.unwritable.filter { !$0.isStartUp }

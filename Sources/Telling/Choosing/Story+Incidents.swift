@@ -58,7 +58,8 @@ extension Story {
       words.dialect.capabilities.hasVotes
     else { return headline }
     let all = facts.unwritable.filter { !$0.isStartUp }
-    let caused = all.filter { $0.from >= firstFault }
+    let trouble = min(firstFault, facts.leaderStalls.first?.stretch.from ?? .never)
+    let caused = all.filter { $0.from >= trouble }
     let lapse = (headline as? MajorityLost).flatMap { $0.standstill.outages.isEmpty ? nil : $0.standstill.stretch }
     let blamed = (headline as? LeaderFalls)?.fall.outage.stretch ?? lapse
     if let blamed,

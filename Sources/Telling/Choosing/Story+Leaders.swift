@@ -71,10 +71,13 @@ extension Story {
       guard let cut = episodes.cut(parting: candidacy.node, from: leader, at: candidacy.start),
         told.insert(candidacy.node).inserted
       else { return nil }
-      let stood = facts.elections.contains { election in
-        election.candidacies.contains { $0.node == candidacy.node && cut.stretch.covers($0.start) }
+      // Who stands behind the cut, or votes for another there, does not keep its term.
+      let movesOn = facts.elections.lazy.flatMap(\.candidacies).contains { other in
+        cut.stretch.covers(other.start)
+          && (other.node == candidacy.node
+            || other.end ?? .never >= candidacy.start && other.granted.contains(candidacy.node))
       }
-      if stood { return nil }
+      if movesOn { return nil }
       return Draft(
         AsksFirst(candidacy: candidacy, cut: cut, leader: isolating == nil ? leader : nil), at: candidacy.start,
         node: candidacy.node, Weight.asksFirst)

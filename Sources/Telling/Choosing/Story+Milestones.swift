@@ -14,6 +14,7 @@ extension Story {
       return DeclaresRunningDown(milestone: wrong, cut: cut(misleading: wrong))
     }
     guard let first = heading.min(by: { $0.rank < $1.rank }), !isOvertaken(first), !areStepsRoutine else { return nil }
+    if let lesson = suspicion(endedBy: first) { return lesson }
     // Beside clients that are served all along, what a node does by itself on its return is a detail.
     if facts.hasSteadyClients, facts.cuts.isEmpty, facts.unwritable.allSatisfy(\.isStartUp),
       let harmless = otherFaults(),
@@ -33,6 +34,23 @@ extension Story {
         && lead.stretch.to < cut.stretch.to && !cut.stretch.isEarlier
     }
     return TakesStepCutOff(milestone: first, cut: cut, leadership: lead)
+  }
+
+  /// The suspicion that a step takes back, which is more news than the step; nil where that is not seen to begin.
+  private func suspicion(endedBy step: Milestone) -> (any Headline)? {
+    guard facts.dialect.milestones[step.rank].endsSuspicion, !facts.isImported,
+      let detection = facts.detections.last(where: {
+        $0.node == step.node && $0.suspect == step.peer && $0.at <= step.at
+      })
+    else { return nil }
+    let outages = facts.outages.filter { $0.node == detection.suspect && $0.stretch.from <= step.at }
+    // What is silent because it has been down is not suspected wrongly, though it may be back by then.
+    guard !outages.contains(where: \.isDown) else { return suspicion() }
+    let cut = facts.cuts.first {
+      $0.stretch.holds(at: detection.at) && $0.separates(detection.suspect, from: detection.node)
+    }
+    let pause = cut == nil ? outages.first { $0.stretch.holds(at: detection.at) && !$0.stretch.isEarlier } : nil
+    return SuspectsTheRunning(detection: detection, end: step, pause: pause, cut: cut)
   }
 
   /// Whether it declares a node down that has run all the time, without so much as a pause.

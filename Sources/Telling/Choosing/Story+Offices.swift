@@ -74,7 +74,13 @@ extension Story {
       if gaps.count == 1, shared == nil, let passed = officePassed(in: gap, after: fall) { return passed }
       let isLongest = gaps.count > 1 && gaps.allSatisfy { $0 == gap || $0.lengths.upperBound <= gap.lengths.lowerBound }
       let empty = OfficeEmpty(vacancy: Vacancy(gap), isLongest: isLongest)
-      guard let fall, let next = fall.next else { return empty }
+      guard let fall, let next = fall.next else {
+        // One that steps down for want of a quorum has been of no use before: the row above the lanes counts from then.
+        guard isAboutIncidents, let weakness = facts.anyWeakness,
+          weakness.stretches.contains(where: { $0.from < gap.from && $0.covers(gap.to) })
+        else { return empty }
+        return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
+      }
       let again = facts.leaderships.first { $0.node == fall.outage.node && $0.stretch.from > next.stretch.from }
       // Who led in between is told where the next leader keeps the lead until then.
       if let again, next.node != again.node, again.stretch.from <= next.stretch.to, !next.stretch.isOpen,

@@ -19,9 +19,12 @@ extension Story {
       return WaitBehindCut(transaction: transaction, held: held)
     }
     if let unvoted = abortWithoutVote(in: transaction) { return unvoted }
-    if let overdue = episodes.overdueVotes(in: transaction) { return AbortsAfterWaiting(overdue: overdue) }
-    guard isEnded, !transaction.prepared.isEmpty else { return nil }
-    return end(of: transaction)
+    let end = isEnded && !transaction.prepared.isEmpty ? end(of: transaction) : nil
+    guard let overdue = episodes.overdueVotes(in: transaction) else { return end }
+    // The one message that is lost by chance says more than whose vote it has cost.
+    let loss = end?.lost.count == 1 && overdue.nodes.count == 1 && !overdue.areCutOff ? end?.lost[0].message : nil
+    let isCause = loss.map { overdue.nodes.contains($0.source) || overdue.nodes.contains($0.target) } ?? false
+    return isCause ? end : AbortsAfterWaiting(overdue: overdue)
   }
 
   private func abortWithoutVote(in transaction: Transaction) -> AbortsWithoutVote? {
@@ -32,10 +35,10 @@ extension Story {
 
   private func end(of transaction: Transaction) -> TransactionEnds {
     let decision = facts.decisions[0]
-    let loss = facts.firstLosses.first.flatMap { $0.at < decision.stretch.from ? $0 : nil }
+    let losses = facts.firstLosses.filter { $0.at < decision.stretch.from }
     return TransactionEnds(
       transaction: transaction, decision: decision,
-      lost: loss.map { MessageLost(message: facts.message($0.message), loss: $0) },
+      lost: losses.map { MessageLost(message: facts.message($0.message), loss: $0) },
       absence: facts.outages.first { $0.node == decision.nodes.last && $0.stretch.holds(at: decision.stretch.from) })
   }
 

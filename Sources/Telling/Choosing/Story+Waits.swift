@@ -38,6 +38,17 @@ extension Story {
     return [Draft(StillWaits(request: first, run: run), at: facts.end, node: node, Weight.waits)]
   }
 
+  /// Of a simulated run in which no message is sent: the first request that its node refuses, which is why.
+  func remarksOnTurningAway() -> [Draft] {
+    guard facts.messages.sent == 0, run.isWhole, !facts.isImported, !facts.dialect.capabilities.has(.registers),
+      !facts.requests.contains(where: \.succeeded),
+      let request = facts.requests.first(where: { $0.answered != nil }), let answer = request.answered
+    else { return [] }
+    return [
+      Draft(Answers(request: request, answer: answer, quorum: nil), at: answer.at, node: answer.node, Weight.operation)
+    ]
+  }
+
   /// A node that falls takes the request with it, which is another lesson; and a young request is not late yet.
   private func isLeftWaiting(_ request: ClientRequest) -> Bool {
     guard request.wait?.givenUp == nil, let node = request.attempts.last?.node,

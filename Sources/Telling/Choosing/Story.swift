@@ -68,7 +68,8 @@ struct Story {
     let victory = (successor(in: headline) ?? endOfLongestStandstill(of: headline)).flatMap(remark(onVictoryOf:))
     let outages =
       (isAboutIncidents ? headline as? LeadsOn : nil)?.outages
-      ?? [fall?.outage ?? (headline as? SuspectsTheFallen)?.outage].compactMap(\.self)
+      ?? [fall?.outage ?? (headline as? SuspectsTheFallen)?.outage ?? (headline as? SuspectsTheRunning)?.pause]
+      .compactMap(\.self)
     let verdicts = verdicts(in: headline)
     let triggers = (headline as? TimeWithoutWrites)?.triggers ?? []
     let deposed = ([Self.deposed(in: headline)] + (triggers.count > 2 ? [] : triggers.map(\.fallen))).compactMap(\.self)
@@ -99,8 +100,9 @@ struct Story {
       let weight = Weight.milestone(rank: wrong.rank, index: 0, canHead: true)
       return [Draft(TakesStep(milestone: wrong), at: wrong.at, node: wrong.node, weight)]
     }
-    guard let right = headline as? SuspectsTheFallen else { return [] }
-    return [right.detection, right.slowest].compactMap(\.self).enumerated().map { index, detection in
+    let (right, wrong) = (headline as? SuspectsTheFallen, headline as? SuspectsTheRunning)
+    return [right?.detection, right?.slowest, wrong?.detection].compactMap(\.self).enumerated().map {
+      index, detection in
       Draft(
         Accuses(detection: detection, messages: []), at: detection.at, node: detection.node, Weight.detection(index))
     }
@@ -127,7 +129,9 @@ struct Story {
 
   /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command, successor in office, attack, lie or broken rule that it is about.
   static func focus(of headline: any Sentence, among remarks: [Draft]) -> Instant? {
-    let step = (headline as? TakesStep)?.milestone ?? (headline as? TakesStepCutOff)?.milestone
+    let step =
+      (headline as? TakesStep)?.milestone ?? (headline as? TakesStepCutOff)?.milestone
+      ?? (headline as? SuspectsTheRunning)?.end
     let succession = (headline as? StallCosts)?.interruption.next?.stretch.from
     let said: any Sentence = (headline as? RemarkHeads)?.remark ?? headline
     return remarks.first { remark in
@@ -189,7 +193,7 @@ struct Story {
         startRemarks() + drafts + electionRemarks() + officeRemarks() + leadershipRemarks() + overlapRemarks()
         + gapRemarks()
         + preVoteRemarks() + (facts.replication == nil ? spreadRemarks() : replicationRemarks()) + commandRemarks()
-        + transactionRemarks() + groupRemarks() + operationRemarks()
+        + transactionRemarks() + groupRemarks() + operationRemarks() + remarksOnTurningAway()
       drafts = withFlappingToldOnce(drafts) + isolationRemarks()
     }
     // The only loss of a run may be what its protocol's steps answer.

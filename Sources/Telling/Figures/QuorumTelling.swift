@@ -29,6 +29,8 @@ package struct QuorumTelling {
   /// By row: the late ones that a cut has kept from being asked. Only looked up.
   private let unasked: [Quorum: Set<NodeID>]
   private let nodes: Count
+  /// How many quorums are of before the window.
+  private let earlier: Int
   private let lesson: any Headline
   private let notes: [any Remark]
 
@@ -53,6 +55,7 @@ package struct QuorumTelling {
     let inVain = facts.elections.count { $0.outcome == .split || $0.outcome == .failed }
     self.overlap = overlap
     nodes = Count("nodes", facts.nodes.count)
+    earlier = rows.filter { $0.until < facts.begin }.reduce(0) { $0 + $1.count }
     if let accesses {
       let writes = Dictionary(uniqueKeysWithValues: accesses.meetings.map { ($0.read, $0.write) })
       partners = rows.indices.map { writes[$0] }
@@ -218,7 +221,8 @@ package struct QuorumTelling {
   package var subtitle: String {
     if rows.count == 1, rows[0].count == 1 { return summary }
     let table = rows.contains { $0.count > 1 } ? " in \(Wording.count(rows.count, "row"))" : ""
-    return "\(summary) \(Wording.capitalised(total))\(table), in order of time."
+    let before = earlier == 0 ? "" : "; \(Wording.word(earlier)) \(earlier == 1 ? "is" : "are") from before the window"
+    return "\(summary) \(Wording.capitalised(total))\(table), in order of time\(before)."
   }
 
   package var remarks: [Prose] { notes.map { words.opened($0.told(in: words)) } }

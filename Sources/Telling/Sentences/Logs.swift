@@ -149,8 +149,10 @@ struct LogBeside: Sentence {
     add(differing) { "\($0) \($1 ? "differs" : "differ")" }
     add(extra) { parts.isEmpty ? "\($0) \($1 ? "is" : "are") extra" : "\($0)\u{A0}\($1 ? "is" : "are")\u{A0}extra" }
     if parts.isEmpty {
+      // A slot may hold the same value under an older ballot.
+      let same = words.dialect.capabilities.settlesSingly ? "same values" : "same"
       return difference.missing.isEmpty
-        ? Prose("same as \(words.name(moment.reference))") : Prose("lacks \(words.entries(difference.missing))")
+        ? Prose("\(same) as \(words.name(moment.reference))") : Prose("lacks \(words.entries(difference.missing))")
     }
     add(difference.missing) { entries, _ in "lacks \(entries)" }
     return .strong(parts.joined(separator: ", "))

@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Timelines
 
@@ -69,6 +70,27 @@ struct DeclaresRunningDown: Headline {
     let deed = TakesStep(milestone: milestone).wordings(in: words)[1]
     let plain = "\(deed), although \(milestone.peer.map(words.name) ?? "it") runs"
     return (cut == nil ? [] : [plain + " behind a cut"]) + [plain, "A node that runs is taken for dead"]
+  }
+}
+
+/// "Behind a cut, B wrongly suspects A for 533 ms", "A pauses, and B suspects it for 120 ms".
+struct SuspectsTheRunning: Headline {
+  let detection: Detection
+  /// The step that takes the suspicion back.
+  let end: Milestone
+  /// Of the suspect, as it comes to be suspected.
+  let pause: Outage?
+  /// Between the two, at that instant.
+  let cut: Cut?
+
+  func wordings(in words: Wording) -> [String] {
+    let (watcher, suspect) = (words.name(detection.node), words.name(detection.suspect))
+    let (verb, length) = (words.verb(of: detection), "for \(end.at - detection.at)")
+    guard pause == nil else {
+      return ["\(suspect) pauses, and \(watcher) \(verb.one) it \(length)", "A paused node is \(verb.done) \(length)"]
+    }
+    let plain = "\(watcher) wrongly \(verb.one) \(suspect) \(length)"
+    return (cut == nil ? [] : ["Behind a cut, \(plain)"]) + [plain, "A node that runs is \(verb.done) \(length)"]
   }
 }
 

@@ -116,10 +116,10 @@ struct SpreadRemarks: Sentence {
   private func unreachedRemark(_ words: Wording) -> Prose? {
     let missed = spread.unreached.count
     guard missed > 0, spread.reached > 0 else { return nil }
-    // Who has heard another version does not know either, and is not counted here.
+    // Who has heard another version does not know either, and is not counted here. Who has taken none may have seen the proof of the lie.
     let lacks =
       spread.misled.isEmpty
-      ? "\(missed == 1 ? "does" : "do") not know" : "\(missed == 1 ? "has" : "have") heard nothing"
+      ? "\(missed == 1 ? "does" : "do") not know" : "\(missed == 1 ? "has" : "have") taken no version"
     if let time = spread.seenUntil {
       return say(
         "", Wording.capitalised("\(Wording.word(missed)) \(lacks)"),

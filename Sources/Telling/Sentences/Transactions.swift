@@ -131,7 +131,8 @@ struct AbortsWithoutVote: Headline {
   }
 }
 
-/// "M does not get C’s vote in time, and decides “abort”"; "The votes of C and D have not come, so M decides “abort”."
+/// "M does not get C’s vote in time, and decides “abort”", "A cut keeps C’s vote from M, which decides “abort”"; "The votes of C and D
+/// have not come, so M decides “abort”."
 struct AbortsAfterWaiting: Headline, Remark {
   let overdue: OverdueVotes
 
@@ -144,8 +145,14 @@ struct AbortsAfterWaiting: Headline, Remark {
   func wordings(in words: Wording) -> [String] {
     let end = "\(words.decide.one) “\(words.text(overdue.decision.value, limit: 24))”"
     let lack = isOne ? "a vote is" : "\(Wording.count(overdue.nodes.count, "vote")) are"
+    let (manager, count) = (words.name(overdue.decision.node), Wording.count(overdue.nodes.count, "vote"))
+    if overdue.areCutOff {
+      return [(votes(words), manager), (count, manager), (count, "the \(words.manager.one)")].map {
+        "A cut keeps \($0) from \($1), which \(end)"
+      }
+    }
     return [
-      "\(words.name(overdue.decision.node)) does not get \(votes(words)) in time, and \(end)",
+      "\(manager) does not get \(votes(words)) in time, and \(end)",
       Wording.capitalised("\(lack) missing, and the \(words.manager.one) \(end)"),
     ]
   }
@@ -202,8 +209,8 @@ struct TransactionBlocked: Headline {
 struct TransactionEnds: Headline {
   let transaction: Transaction
   let decision: Spread
-  /// The first message that was lost, where that was before anybody decided.
-  var lost: MessageLost?
+  /// The first messages that were lost before anybody decided.
+  var lost: [MessageLost] = []
   /// That of the last to decide, where it is away as the first does.
   var absence: Outage?
 
@@ -213,8 +220,9 @@ struct TransactionEnds: Headline {
       return ["\(words.name(refuser)) cannot \(words.commit.many), and \(all)"]
     }
     let outcome = words.text(decision.what)
-    if let lost, outcome != words.dialect.capabilities.goodEnd {
-      return ["\(lost.told(in: words).plain.dropLast()), and \(all)", "A message is lost, and \(all)"]
+    if let first = lost.first, outcome != words.dialect.capabilities.goodEnd {
+      guard lost.count == 1 else { return ["Messages are lost, and \(all)"] }
+      return ["\(first.told(in: words).plain.dropLast()), and \(all)", "A message is lost, and \(all)"]
     }
     if let refuser = transaction.refuser, let inquirer = transaction.inquirer {
       let asks = "\(words.name(inquirer)) asks \(words.name(refuser)), which is not \(words.prepare.done) yet"
