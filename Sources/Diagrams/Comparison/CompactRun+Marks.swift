@@ -125,6 +125,9 @@ extension CompactRun {
     canvas.stroke(square, canvas.theme.ink, width: 1.4, Tag(.mark, node: name, style: "stop"), in: .mark)
   }
 
+  /// Of the cross of a crash that no log has.
+  static let dashOfInferred = [2.0, 1.4]
+
   /// - Parameter isCovered: whether the sign of a decision stands on it, beyond which its arms have to reach.
   func drawCrash(at point: Point, _ provenance: Provenance, _ name: String, isCovered: Bool, on canvas: inout Canvas) {
     let radius = min(5, max(2.6, gap * 0.24)) + (isCovered ? 2.5 : 0)
@@ -137,7 +140,8 @@ extension CompactRun {
     }
     canvas.stroke(
       Path(arms), canvas.theme.fail, width: provenance == .logged ? 2 : 1.4,
-      dash: provenance == .logged ? [] : [2, 1.4], Tag(.crash, node: name, style: provenance.word), in: .mark)
+      dash: provenance == .logged ? [] : Self.dashOfInferred, Tag(.crash, node: name, style: provenance.word), in: .mark
+    )
   }
 
   /// Decisions and broken rules; commits of every entry would hide what a small picture can show.

@@ -162,7 +162,11 @@ enum ComparisonLegend {
       let verb = decided.joined(separator: ", ")
       entries += signs.isEmpty ? [decision(verb, .diamond)] : signs.map { decision("\(verb) \($0.tamed(to: 24))", $1) }
     }
-    if events.contains(where: { $0.kind == .crash }) { entries.append(cross("crash", radius: 5, theme)) }
+    let crashes = events.filter { $0.kind == .crash }.map(\.provenance)
+    if crashes.contains(.logged) { entries.append(cross("crash", radius: 5, theme)) }
+    if crashes.contains(where: { $0 != .logged }) {
+      entries.append(cross("crash, inferred from the logs", radius: 5, dash: CompactRun.dashOfInferred, theme))
+    }
     entries += absences(runs, theme)
     if kinds.contains(.restart) { entries.append(circle("restart", theme)) }
     if events.contains(where: { $0.kind == .stop }) { entries.append(square("stop", theme)) }
@@ -181,7 +185,9 @@ enum ComparisonLegend {
   private static func absences(_ runs: [CompactRun], _ theme: Theme) -> [Page.LegendEntry] {
     let conditions = Set(runs.flatMap { $0.lanes.values.flatMap(\.stretches) }.map(\.condition))
     guard conditions.contains(.paused) else { return [] }
-    let kinds = (conditions.contains(where: \.isDown) ? [("down", [1.5, 3.5])] : []) + [("paused", [6.0, 4])]
+    let isInferred = runs.flatMap(\.row.facts.outages).allSatisfy { $0.kind != .pause || $0.provenance != .logged }
+    let pause = isInferred ? "paused, inferred" : "paused"
+    let kinds = (conditions.contains(where: \.isDown) ? [("down", [1.5, 3.5])] : []) + [(pause, [6.0, 4])]
     return kinds.map { words, dash in
       Page.LegendEntry(words: words, swatchWidth: 26) { canvas, point in
         canvas.stroke(
@@ -191,13 +197,13 @@ enum ComparisonLegend {
     }
   }
 
-  static func cross(_ words: String, radius: Double, _ theme: Theme) -> Page.LegendEntry {
+  static func cross(_ words: String, radius: Double, dash: [Double] = [], _ theme: Theme) -> Page.LegendEntry {
     Page.LegendEntry(words: words, swatchWidth: 2 * radius) { canvas, point in
       for slope in [-1.0, 1] {
         canvas.stroke(
           .line(
             Point(point.x, point.y - slope * radius), Point(point.x + 2 * radius, point.y + slope * radius)),
-          theme.fail, width: min(1.8, 0.6 * radius), Tag(.legend), in: .mark)
+          theme.fail, width: min(1.8, 0.6 * radius), dash: dash, Tag(.legend), in: .mark)
       }
     }
   }

@@ -60,6 +60,8 @@ struct ContentRows {
     var unlabelled = 0
     /// The words of those that are named nowhere in their block.
     var unnamedValues: [String] = []
+    /// "2 values of owner: ann | bob": siblings at the end whose cells have room for their count only.
+    var countedSiblings: [String] = []
     /// Writes above bars and in bands that have no room for words.
     var unnamedWrites = 0
 

@@ -114,6 +114,6 @@ enum ConvergenceLegend {
       (drawn.unnamedWrites > 0, "no room to name \(Wording.count(drawn.unnamedWrites, "write"))"),
       (drawn.lacksTints, "grey: more values at once than there are tints"),
     ]
-    return entries + notes.filter(\.0).map { .note($0.1) }
+    return entries + (notes.filter(\.0).map(\.1) + drawn.countedSiblings.prefix(3)).map { .note($0) }
   }
 }

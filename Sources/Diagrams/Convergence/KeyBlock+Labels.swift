@@ -18,6 +18,8 @@ extension KeyBlock {
   struct Label {
     let holding: Holding
     let box: Rect
+    /// Whether they are shorter than the whole: of siblings, their count.
+    var isCount = false
   }
 
   /// What comes or goes within so many pixels, or twice as many in a bar, is named only where all hold it.
@@ -42,20 +44,34 @@ extension KeyBlock {
       let bare = area.filter { !has($0, oneOf: requests) }
       if bare.isEmpty { continue }
       let rooms = rooms(in: bare, without: marks)
-      if let box = label(area[0], in: rooms, ground: ground(area[0]), &drawn, on: &canvas) {
-        labels.append(Label(holding: holding, box: box))
+      if let label = self.label(area[0], in: rooms, ground: ground(area[0]), &drawn, on: &canvas) {
+        labels.append(label)
         if !isApart { named.insert(holding) }
       } else if case .value = holding, !named.contains(holding), takesWords(area[0].lane..<area[0].lane + 1) {
         drawn.unlabelled += 1
       }
     }
     drawn.unnamedValues += unnamed(among: areas.map { $0[0].holding }, beside: labels + requests)
+    drawn.countedSiblings += countedSiblings(beside: labels)
     return labels
   }
 
-  /// The values of which nothing else tells: no label, no write that is drawn, nor what is held at the end.
+  /// For the legend, where all end with the same siblings and these are only counted.
+  private func countedSiblings(beside labels: [Label]) -> [String] {
+    let ends = Set(order.map { row.original(of: row.contents(of: $0, at: story.to)) })
+    guard ends.count == 1, let end = ends.first, row.value(end).hasSiblings else { return [] }
+    let own = labels.filter { $0.holding == .value(end) }
+    guard !own.isEmpty, own.allSatisfy(\.isCount) else { return [] }
+    return ["\(row.value(end).short) of \(title) at the end: \(row.value(end).words)".tamed(to: 74)]
+  }
+
+  /// The values of which nothing else tells: no label, no write that is drawn and kept, nor what is held at the end.
   private func unnamed(among holdings: [Holding], beside labels: [Label]) -> [String] {
-    let known = order.flatMap { row.writes(of: $0, in: story).map(\.contents) + [row.contents(of: $0, at: story.to)] }
+    let known = order.flatMap { node in
+      row.writes(of: node, in: story).filter { $0.cause != .lostWrite }.map(\.contents) + [
+        row.contents(of: node, at: story.to)
+      ]
+    }
     let told = Set(known.map { Holding.value(row.original(of: $0)) } + labels.map(\.holding))
     let numbers = Set(
       holdings.compactMap { if case .value(let number) = $0, !told.contains($0) { number } else { nil } })
@@ -238,9 +254,7 @@ extension KeyBlock {
   /// or else what stands for them; returns where, if one did.
   private func label(
     _ cell: Cell, in rooms: [Room], ground: Color, _ drawn: inout ContentRows.Drawn, on canvas: inout Canvas
-  )
-    -> Rect?
-  {
+  ) -> Label? {
     let (theme, holding) = (canvas.theme, cell.holding)
     var (wordings, style, isHatched, color) = ([String](), "absent", true, theme.ink)
     if case .absent(let isDown) = holding {
@@ -283,7 +297,7 @@ extension KeyBlock {
       } else if story.outagesInWindow.allSatisfy(\.isDown) {
         drawn.named.insert(.absence)
       }
-      return box
+      return Label(holding: holding, box: box, isCount: words != wordings[0])
     }
     return nil
   }

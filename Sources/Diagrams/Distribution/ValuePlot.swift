@@ -169,9 +169,10 @@ struct ValuePlot {
     canvas.stroke(dot, theme.ink, width: 1.2, Tag(.mark, style: "median"), in: .mark)
   }
 
-  /// Along the axis. Where censored runs leave that of the median without an upper end, it reaches as far as they are seen.
+  /// Along the axis. Where censored runs leave one without an upper end, it reaches as far as they are seen.
   private var bandsOfConfidence: [ClosedRange<Double>] {
-    [(median, median?.relation == .atLeast ? nil : row.censored.last), (tail, nil)].compactMap { estimate, limit in
+    [median, tail].compactMap { estimate in
+      let limit = estimate?.relation == .atLeast ? nil : row.censored.last
       guard let low = estimate?.low, let high = estimate?.high ?? limit, low < high else { return nil }
       return axis.position(low)...axis.position(high)
     }

@@ -201,6 +201,8 @@ extension ArrowLayouter {
       layout.cross = (aside, 5.5)
       return
     }
+    // One that has waited for what ends it is off its way: a ghost there would be of no line.
+    guard layout.flight.distance(to: layout.visible.end) < 2 else { return }
     let rest = best.fraction + 0.16 * (1 - best.fraction) + 6 / max(layout.flight.length, 1)
     let ghostStart = layout.flight.point(at: best.fraction + 8 / max(layout.flight.length, 16))
     let ghost = Segment(ghostStart, layout.flight.point(at: min(rest + 0.06, 0.92)))

@@ -12,6 +12,8 @@ struct Discs {
     var node: NodeID?
     /// Whether it stands for one remark, which tells of a lost message.
     var tellsLoss = false
+    /// Whether it tells that its node falls or comes back, and not of a cut that begins or heals at the same instant.
+    var tellsFallOrReturn = false
   }
 
   private(set) var above: [Disc] = []
@@ -31,7 +33,11 @@ struct Discs {
 
   /// One for each remark, as in a picture without enlargements.
   static func each(of callouts: [Callout]) -> [Disc] {
-    callouts.enumerated().map { Disc(first: $0 + 1, last: $0 + 1, at: $1.at, node: $1.node, tellsLoss: $1.tellsLoss) }
+    callouts.enumerated().map {
+      Disc(
+        first: $0 + 1, last: $0 + 1, at: $1.at, node: $1.node, tellsLoss: $1.tellsLoss,
+        tellsFallOrReturn: $1.tellsFallOrReturn)
+    }
   }
 
   /// A remark on what a gist tears out of its enlargement, on a node without a lane there, or on a loss without a cross there, stands in the overview.

@@ -36,13 +36,14 @@ extension DrawnRun {
   }
 
   /// The run up to shortly after the last thing that happens in it, where many lanes can use the room; nil where that gains less than
-  /// a twelfth, or where how long nobody leads may be the story.
+  /// a twelfth, where how long nobody leads may be the story, and of a gist unless all have decided.
   ///
   /// - Parameter air: what is left of the silence; without it, a tenth of all before it.
   func withoutSilentEnd(air: Elapsed? = nil) -> DrawnRun? {
-    guard sparesCrowds, !showsGist, (4...12).contains(timeline.nodes.count), !arrows.isEmpty,
-      arrows.allSatisfy({ $0.fate != .onItsWay }),
-      !(facts.hasRoles && facts.leaderless.contains(where: \.isOpen)), !facts.cuts.contains(where: \.stretch.isOpen)
+    let isSettled = facts.decisions.count == 1 && facts.decisions[0].nodes.count == facts.nodes.count
+    let isOver = showsGist ? isSettled : !(facts.hasRoles && facts.leaderless.contains(where: \.isOpen))
+    guard sparesCrowds, isOver, (4...12).contains(timeline.nodes.count), !arrows.isEmpty,
+      arrows.allSatisfy({ $0.fate != .onItsWay }), !facts.cuts.contains(where: \.stretch.isOpen)
     else { return nil }
     let events = localEvents.filter { $0.event.kind != .timer }.map(\.event.time)
     let last = (events + drawnInstants + caption.callouts.map(\.at) + arrows.map(\.end)).max() ?? to

@@ -49,11 +49,16 @@ extension DrawnRun {
 
   /// From the change that makes a node a learner to that which gives it a vote or removes it.
   private var learners: [Stage] {
-    facts.memberships.indices.flatMap { index in
-      facts.memberships[index].joinedAsLearners.map { node in
+    facts.memberships.indices.flatMap { index -> [Stage] in
+      let change = facts.memberships[index]
+      // A promotion that is overwritten makes it one again.
+      let before =
+        index == 0
+        ? change.learners.filter { !change.joinedAsLearners.contains($0) } : facts.memberships[index - 1].learners
+      return change.learners.filter { !before.contains($0) }.map { node in
         let end = facts.memberships[index...].first { !$0.learners.contains(node) }?.at ?? facts.end
         return Stage(
-          of: node, from: facts.memberships[index].at, to: end, .probing,
+          of: node, from: change.at, to: end, .probing,
           ["learner: no \(dialect.words[.vote].one)", "learner"])
       }
     }

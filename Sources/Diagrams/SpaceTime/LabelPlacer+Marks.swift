@@ -6,9 +6,10 @@ extension LabelPlacer {
   ///
   /// - Parameter isLeading: whether they belong before the mark rather than after it.
   /// - Parameter side: the only direction from the mark in which they may stand.
+  /// - Parameter rivals: other marks of which they would be taken to speak, standing right at one of those.
   mutating func place(
     beside rect: Rect, _ words: [String], weight: TextRun.Weight, color: Color, limit: Double = 34,
-    isLeading: Bool = false, towards side: Point? = nil, on canvas: Canvas
+    isLeading: Bool = false, towards side: Point? = nil, rivals: [Rect] = [], on canvas: Canvas
   ) -> Text? {
     var best: (cost: Double, text: Text)?
     for (rank, string) in words.enumerated() {
@@ -32,8 +33,14 @@ extension LabelPlacer {
         // Words in its colour beside the cross of a lost message are taken to be about that.
         let isAtLoss =
           color == canvas.theme.fail && obstacles.losses.contains { OrientedBox(text).bounds.distance(to: $0.0) < 22 }
+        let box = OrientedBox(text).bounds
+        let isAtRival = rivals.contains {
+          box.inset(by: -6).touches($0) && box.minX < $0.center.x && $0.center.x < box.maxX
+            && abs(box.center.x - $0.center.x) < abs(offset.x)
+        }
         let cost =
-          coverage(of: text) + (isAtLoss ? 40 : 0) + Double(isLeading && order < 2 ? 1 - order : order) + 10
+          coverage(of: text) + (isAtLoss || isAtRival ? 40 : 0) + Double(isLeading && order < 2 ? 1 - order : order)
+          + 10
           * Double(rank)
         if cost < (best?.cost ?? .infinity) { best = (cost, text) }
       }
@@ -44,11 +51,14 @@ extension LabelPlacer {
   }
 
   /// Places strong words beside a mark, or up to a line above or below it where something is in the way, such as bars.
-  mutating func place(near rect: Rect, _ words: [String], color: Color, on canvas: Canvas) -> Text? {
+  mutating func place(near rect: Rect, _ words: [String], color: Color, rivals: [Rect] = [], on canvas: Canvas) -> Text?
+  {
     for depth in [0.0, 5, -5, 9, -9, 13] {
       let reach = Rect(
         minX: rect.minX, minY: rect.minY + min(depth, 0), maxX: rect.maxX, maxY: rect.maxY + max(depth, 0))
-      if let text = place(beside: reach, words, weight: .semibold, color: color, on: canvas) { return text }
+      if let text = place(beside: reach, words, weight: .semibold, color: color, rivals: rivals, on: canvas) {
+        return text
+      }
     }
     return nil
   }

@@ -57,7 +57,7 @@ extension Lane {
     return stretch.powerless(in: gaps.filter { time.position($0.to) - time.position($0.from) >= Self.leastPart })
   }
 
-  /// A lead, parted where a cut, a crash, a pause, a change of voters or its disk leaves it unable to commit; in a post-mortem also where its followers do. Any other
+  /// A lead, parted where a cut, a crash, a pause, a change of voters or its disk leaves it unable to commit, or it is so for long at its end; in a post-mortem also where its followers do. Any other
   /// stretch as it is.
   func partedByFaults(_ stretch: Stretch, in story: DrawnRun) -> [Stretch] {
     guard stretch.condition == .up(.leader), !story.dialect.capabilities.has(.decree), !story.hasFlappingLinks,
@@ -80,7 +80,8 @@ extension Lane {
         || isStandstill && story.facts.membershipChanges.contains { $0.at == gap.from }
       // In a standstill it may commit what it has taken before, and is hollow from then on.
       let isBelied = !isStandstill && commits.contains { gap.from + flight < $0 && $0 < gap.to }
-      if isDeserted || isStalled || goesOn || isStruck, !isBelied { gaps.append(gap) }
+      let endsIdle = isStandstill && gap.to == lead.to && gap.length > flight
+      if isDeserted || isStalled || goesOn || isStruck || endsIdle, !isBelied { gaps.append(gap) }
     }
     // Logs tell when a fault began and ended only within bounds.
     let proven = gaps.map { gap in

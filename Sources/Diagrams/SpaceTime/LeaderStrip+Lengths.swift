@@ -3,6 +3,16 @@ import Facts
 import Scenes
 import Timelines
 
+extension DrawnRun {
+  /// Whether each standstill has its length in the row: among incidents, and where faults meet failing disks or changing voters.
+  var timesStandstills: Bool {
+    showsIncidents
+      || showsGist && facts.keepsLog && !isDuel && facts.shown == nil && !facts.isImported && !facts.faults.isEmpty
+        && facts.violations.isEmpty
+        && !(facts.diskFaults.isEmpty && facts.hasFixedVoters)
+  }
+}
+
 extension LeaderStrip {
   /// "nobody for 181 ms" above the blocks that are too narrow to say so, where these are few and their ends are known.
   func drawLengths(above y: Double, on canvas: inout Canvas) {
@@ -59,7 +69,7 @@ extension LeaderStrip {
   /// Whether it has room for words; on the scale of an outage and among incidents, for its length.
   private func saysEnough(_ block: Block, in room: Rect, _ canvas: Canvas) -> Bool {
     guard let words = words(for: block, in: room, canvas) else { return false }
-    return !story.showsDecisive && !story.showsIncidents || words.hasSuffix(block.length ?? "")
+    return !story.showsDecisive && !story.timesStandstills || words.hasSuffix(block.length ?? "")
   }
 
   /// The words on the block that begins at `from`, and where they begin.

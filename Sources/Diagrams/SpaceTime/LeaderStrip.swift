@@ -206,7 +206,7 @@ struct LeaderStrip {
       return block
     }
     // A length would not be that of a block which the axis cuts off.
-    let isIncident = story.showsIncidents && !gap.isStartUp && !gap.isOpen && !gap.isEarlier
+    let isIncident = story.timesStandstills && !gap.isStartUp && !gap.isOpen && !gap.isEarlier
     guard story.isChronicle || story.showsDecisive || isIncident, story.from <= gap.from, gap.to <= story.to else {
       return block
     }

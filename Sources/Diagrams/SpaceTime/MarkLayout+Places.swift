@@ -28,7 +28,7 @@ extension MarkLayout {
           abs(axes.time.position($0.from) - axes.along(mark.point)) < 2 * mark.rect.width
         }
       // The cross of a crash would lie under it.
-      let covers = [.commit, .decision, .note].contains(mark.kind) || mark.isMilestone
+      let covers = [.commit, .decision, .note, .voters].contains(mark.kind) || mark.isMilestone
       let crosses = (covers ? lanes[mark.node]?.outages ?? [] : []).lazy.map {
         axes.point($0.from, mark.node)
       }

@@ -104,7 +104,9 @@ struct Overview {
     var overview = self
     overview.story.severance = severance
     let leaders = story.facts.leaderships.map(\.node)
-    overview.order = severance.arranged(story.lanes(among: order, with: []), leaders: leaders)
+    // A remark on a split vote is of more than those who happen to be at the cut.
+    let rivals = nodes(namedIn: callouts.filter(\.tellsTally))
+    overview.order = severance.arranged(story.lanes(among: order, with: Set(rivals)), leaders: leaders)
     return overview
   }
 

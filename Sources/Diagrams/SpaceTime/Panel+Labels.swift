@@ -175,12 +175,18 @@ extension Panel {
     let (words, color) = (words(of: mark), isDissent(mark) ? canvas.theme.ink : self.color(of: mark.kind, canvas.theme))
     guard !words.isEmpty else { return }
     let isLeading = story.showsGist && axes.orientation == .right && mark.kind == .request
-    var text = placer.place(beside: mark.rect, words, weight: .semibold, color: color, isLeading: isLeading, on: canvas)
+    // Above the answer to an earlier request, a command would seem to be acknowledged.
+    let rivals = marks.filter {
+      axes.orientation == .right && mark.kind == .request && $0.kind != .request && $0.outside != nil
+        && $0.node == mark.node && $0.at < mark.at
+    }.map(\.rect)
+    var text = placer.place(
+      beside: mark.rect, words, weight: .semibold, color: color, isLeading: isLeading, rivals: rivals, on: canvas)
     // What a read answers may be the whole point.
     let isNeeded =
       story.showsGist ? axes.orientation == .right || mark.kind == .commit : story.showsChains && answersRead(mark)
     if text == nil, isNeeded {
-      text = placer.place(near: mark.rect, words, color: color, on: canvas)
+      text = placer.place(near: mark.rect, words, color: color, rivals: rivals, on: canvas)
     }
     // A broad pill pushes the arrow of a client towards the axis: its words stand beyond the pill, or the first of them alone.
     if text == nil, mark.kind == .request, story.showsHoldings, axes.orientation == .down,

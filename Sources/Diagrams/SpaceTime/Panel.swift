@@ -137,7 +137,7 @@ struct Panel {
       (story.dialect.capabilities.hasVotes
         || story.facts.hasFaultsAmongPrimaries && story.facts.leaderships.count <= Episodes.detailed)
       && (!story.facts.isImported
-        || style.isOfPostMortem && story.facts.leaderships.count <= Episodes.detailed
+        || (style.isOfPostMortem || story.showsDecisive) && story.facts.leaderships.count <= Episodes.detailed
           && story.facts.leaderships.allSatisfy(\.term.isKnown))
     let lanes = Dictionary(
       uniqueKeysWithValues: axes.lanes.map { ($0, Lane($0, in: story, on: axes.time, tellsPower: tellsPower)) }

@@ -140,20 +140,19 @@ private struct Pins {
       return Target(point: axes.point(disc.at, lost.target) + axes.point(along: 0, across: 4), clearance: 5)
     }
     let isOutage = panel.story.facts.outages.contains { $0.node == disc.node && $0.stretch.from == disc.at }
-    if panel.story.isCutOrHeal(at: disc.at),
-      let wall = panel.walls.first(where: { $0.from == disc.at || $0.to == disc.at })
-    {
+    let isOfCut = panel.story.isCutOrHeal(at: disc.at) && !disc.tellsFallOrReturn
+    if isOfCut, let wall = panel.walls.first(where: { $0.from == disc.at || $0.to == disc.at }) {
       let place = axes.point(along: axes.time.position(disc.at), across: axes.middle(after: wall.lane))
       return Target(point: place, clearance: Metrics.rightWall / 2 + Metrics.wallEnd)
     }
-    if !isOutage, let corner = panel.cornerOfEnclosure(at: disc.at) {
+    if !isOutage, !disc.tellsFallOrReturn, let corner = panel.cornerOfEnclosure(at: disc.at) {
       return Target(point: corner + Point(0, 8), clearance: 8)
     }
     let signed =
       panel.marks.first { $0.at == disc.at }?.node ?? panel.story.victor(at: disc.at)
       ?? panel.story.subject(at: disc.at, among: axes.lanes)
     guard let node = disc.node ?? signed, let lane = panel.lanes[node],
-      isOutage && panel.story.isChronicle || !panel.story.isCutOrHeal(at: disc.at)
+      isOutage && panel.story.isChronicle || !isOfCut
     else {
       return nil
     }
@@ -276,8 +275,8 @@ extension DrawnRun {
   /// At whose lane a remark on all belongs: a count of votes at who has stood last and still does, others at who goes down then; among
   /// decisive messages also at who ends a lead.
   fileprivate func subject(at instant: Instant, among lanes: [NodeID]) -> NodeID? {
-    let isTally = caption.callouts.contains { $0.at == instant && $0.tellsTally }
-    let candidacies = isTally ? facts.elections.filter { !$0.isWon }.flatMap(\.candidacies) : []
+    let tallied = caption.callouts.filter { $0.at == instant }.compactMap(\.tallied)
+    let candidacies = facts.elections.filter { tallied.contains($0.term) }.flatMap(\.candidacies)
     let candidate = candidacies.last { lanes.contains($0.node) && $0.start <= instant && instant <= $0.end ?? .never }
     let told = candidate?.node ?? facts.outages.first { $0.stretch.from == instant }?.node
     guard showsDecisive else { return told }

@@ -308,13 +308,17 @@ struct RightFrame {
     return boxes
   }
 
-  /// From a disc up to the block of a ``CutRow`` that begins or ends at `x` right above it; nil where there is none.
+  /// From a disc up to the block of a ``CutRow`` that begins or ends at `x` above it; nil where there is none, or words are in the way.
   private static func tie(from disc: Point, toCutAt x: Double, on canvas: Canvas) -> Segment? {
     for item in canvas.items where item.tag.kind == .strip && item.tag.style == "cut" {
-      guard case .fill(let path, _) = item.shape, let block = path.bounds, (0...34).contains(disc.y - block.maxY),
+      guard case .fill(let path, _) = item.shape, let block = path.bounds, (0...80).contains(disc.y - block.maxY),
         let end = [block.minX, block.maxX].first(where: { abs($0 - x) < 1.5 })
       else { continue }
-      return Segment(disc, Point(end, block.maxY))
+      let tie = Segment(disc, Point(end, block.maxY))
+      let isBlocked = canvas.items.contains {
+        if case .text(let text) = $0.shape { OrientedBox(text).isTouched(by: tie) } else { false }
+      }
+      if !isBlocked { return tie }
     }
     return nil
   }

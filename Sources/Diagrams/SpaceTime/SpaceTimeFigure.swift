@@ -70,7 +70,9 @@ enum SpaceTimeFigure {
       return StripForm(shorter.flatMap { isStrip($0) ? $0 : nil } ?? overview, in: story).scene(canvas)
     }
     if isWhole, let form = ChaptersForm(overview, in: story) { return form.scene(canvas) }
-    let later = mayTrim ? overview.story.aroundAbdication ?? overview.story.afterFirstElection : nil
+    let later =
+      mayTrim
+      ? overview.story.aroundAbdication ?? overview.story.afterFirstElection ?? overview.story.withoutSilentEnd() : nil
     let shorter = later.map { Overview($0, options, canvas) } ?? overview
     let framed = mayTrim ? shorter.aroundIncidents(of: story, canvas) : nil
     guard let strip = [framed, shorter].compactMap(\.self).first(where: isStrip) else {
