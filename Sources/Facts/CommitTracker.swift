@@ -316,7 +316,12 @@ struct CommitTracker {
 
   private mutating func giveUp(_ old: LabelID, at index: Int, for new: LabelID, _ event: Event) {
     var lost = Overwriting(index: index, node: event.node, at: event.time, old: old, new: new)
-    lost.holders = timeline.nodeIDs.filter { replay.logs[Int($0.index)][index]?.entry.value == old }
+    let term = replay.logs[Int(event.node.index)][index]?.entry.term ?? .unknown
+    lost.holders = timeline.nodeIDs.filter { node in
+      guard let held = replay.logs[Int(node.index)][index]?.entry else { return false }
+      // A witness has its term, and not what it says.
+      return held.value == old || held.value == .empty && term.isKnown && held.term == term
+    }
     overwritten.append(lost)
   }
 

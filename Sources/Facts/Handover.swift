@@ -31,8 +31,9 @@ package struct Succession: Hashable, Claimable {
 extension RunFacts {
   /// All but those that are given up, of which a ``LeaderStall`` tells.
   package var handoversWithoutStalls: [Handover] {
-    let abandoned = leaderStalls.filter { $0.cause != .disk && $0.cause != .losses }.compactMap { stall in
-      handovers[..<handovers.partitioningIndex { $0.at > stall.stretch.from }].last { $0.node == stall.node }
+    let abandoned = leaderStalls.compactMap { stall -> Handover? in
+      guard case .handover = stall.cause else { return nil }
+      return handovers[..<handovers.partitioningIndex { $0.at > stall.stretch.from }].last { $0.node == stall.node }
     }
     return handovers.filter { [abandoned = Set(abandoned)] in !abandoned.contains($0) }
   }

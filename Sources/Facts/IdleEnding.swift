@@ -1,20 +1,27 @@
 import Dialects
 import Timelines
 
-/// The last part of a simulated lead, in which the leader commits nothing though it reaches enough nodes. Unlike a ``LeaderStall`` it is
-/// not told: the handover or the stepping down is.
+/// The last part of a simulated lead, in which the leader commits nothing though it reaches enough nodes.
 struct IdleEnding {
   let node: NodeID
   /// The places of the events with which it begins and ends.
   let events: Range<Int>
+  /// Whether it begins with a handover, which is told as that; else with a wait for answers, which is a ``LeaderStall``.
+  let isHandover: Bool
 
   /// What a leader has not got done since its last commit.
   private struct Lead {
     var lastAppended = 0
-    /// The place of the event since which it has had an entry to commit, and no fault has begun.
+    var firstAppend: Instant?
+    /// From its first append to its first commit.
+    var usualWait: Elapsed?
+    /// The place of the event since which it has had an entry to commit.
     var waitsSince: Int?
     /// The place of the event since which it has refused writes for a handover.
     var handsOverSince: Int?
+
+    /// A fault may be why a young wait does not end, and cannot be why an old one has not ended yet.
+    var longestHarmlessWait: Elapsed { max(LeaderStall.shortestWait, (usualWait ?? .zero) * 2) }
   }
 
   /// Of a leader that hands over with success, and takes no writes for that (Raft thesis §3.10); and of one that gives up by itself after it has
@@ -24,14 +31,21 @@ struct IdleEnding {
     let (abandoned, deadLink) = (timeline.label(of: Timeline.abandonedTransfer), timeline.label(of: Timeline.deadLink))
     var leads: [NodeID: Lead] = [:]
     var endings: [IdleEnding] = []
-    func forgetWaits() { for node in leads.keys { leads[node]?.waitsSince = nil } }
+    func forgetYoungWaits(at time: Instant) {
+      for (node, lead) in leads {
+        guard let since = lead.waitsSince, time - timeline.events[since].time < lead.longestHarmlessWait else {
+          continue
+        }
+        leads[node]?.waitsSince = nil
+      }
+    }
     for (index, event) in timeline.events.enumerated() {
       switch event.kind {
       case .crash, .stop, .pause:
         if event.kind == .pause { leads[event.node]?.handsOverSince = nil } else { leads[event.node] = nil }
-        forgetWaits()
-      case .partition: forgetWaits()
-      case .drop where deadLink != nil && timeline.code(ofEvent: index) == deadLink: forgetWaits()
+        forgetYoungWaits(at: event.time)
+      case .partition: forgetYoungWaits(at: event.time)
+      case .drop where deadLink != nil && timeline.code(ofEvent: index) == deadLink: forgetYoungWaits(at: event.time)
       case .transfer: leads[event.node]?.handsOverSince = index
       case .note where abandoned != nil && timeline.code(ofEvent: index) == abandoned:
         leads[event.node]?.handsOverSince = nil
@@ -40,10 +54,11 @@ struct IdleEnding {
         let place = timeline.entries[event.entry].index
         if event.kind == .append {
           (lead.lastAppended, lead.waitsSince) = (max(place, lead.lastAppended), lead.waitsSince ?? index)
+          lead.firstAppend = lead.firstAppend ?? event.time
         } else {
-          (lead.waitsSince, lead.handsOverSince) = (
-            place < lead.lastAppended ? index : nil, lead.handsOverSince.map { _ in index }
-          )
+          lead.waitsSince = place < lead.lastAppended ? index : nil
+          lead.handsOverSince = lead.handsOverSince.map { _ in index }
+          lead.usualWait = lead.usualWait ?? lead.firstAppend.map { event.time - $0 }
         }
         leads[event.node] = lead
       case .state where timeline.group(ofEvent: index) == nil:
@@ -53,7 +68,8 @@ struct IdleEnding {
               && event.time - timeline.events[since].time >= LeaderStall.shortestWait ? since : nil
           }
           if let start = [wait, lead.handsOverSince].compactMap(\.self).min() {
-            endings.append(IdleEnding(node: event.node, events: start..<index))
+            endings.append(
+              IdleEnding(node: event.node, events: start..<index, isHandover: start == lead.handsOverSince))
           }
         }
         if event.role == .leader { leads[event.node] = Lead() }

@@ -10,6 +10,8 @@ package struct LeaderStall: Hashable, Fact {
     case handover(NodeID)
     /// It exchanges messages with too few, because all are lost on some links: see ``DeadLinks``.
     case losses
+    /// It waits for answers to an entry until it steps down for not hearing a majority, and no fault has stopped writes before.
+    case answers
   }
 
   package let node: NodeID
@@ -24,6 +26,7 @@ package struct LeaderStall: Hashable, Fact {
     return switch cause {
     case .disk: Claim("stalls on its disk", arguments)
     case .losses: Claim("is cut off by losses", arguments)
+    case .answers: Claim("waits for answers", arguments)
     case .handover(let successor): Claim("hands over in vain", arguments + [.init("successor", .node(successor))])
     }
   }
@@ -42,7 +45,7 @@ package struct LeaderStall: Hashable, Fact {
     (self.node, cause, stretch, events) = (node, .losses, Stretch(from: time, to: time, isOpen: true), 0..<0)
   }
 
-  private init(_ cause: Cause, over events: Range<Int>, in timeline: Timeline) {
+  fileprivate init(_ cause: Cause, over events: Range<Int>, in timeline: Timeline) {
     let (first, last) = (timeline.events[events.lowerBound], timeline.events[events.upperBound...].first)
     (node, self.cause, self.events) = (first.node, cause, events)
     stretch = Stretch(from: first.time, to: last?.time ?? timeline.header.end, isOpen: last == nil)
@@ -115,14 +118,17 @@ package struct LeaderStall: Hashable, Fact {
 /// Which nodes stall, or are in an ``IdleEnding``, at each point of a pass over the events. Only their ends tell stalls from short waits, so they are found beforehand.
 struct StallTracker {
   private let stalls: [LeaderStall]
+  /// The endings that are stalls unless something else has stopped writes by then.
+  private let waits: [LeaderStall]
   /// By the place of each event with which one begins or ends: who stalls after it.
   private var turns: [Int: Set<NodeID>] = [:]
 
   init(_ timeline: Timeline, _ dialect: Dialect) {
     stalls = LeaderStall.all(in: timeline, dialect)
+    let endings = IdleEnding.all(in: timeline, dialect)
+    waits = endings.filter { !$0.isHandover }.map { LeaderStall(.answers, over: $0.events, in: timeline) }
     let all: [(node: NodeID, events: Range<Int>)] =
-      stalls.map { ($0.node, $0.events) }
-      + IdleEnding.all(in: timeline, dialect).map { ($0.node, $0.events) }
+      stalls.map { ($0.node, $0.events) } + endings.map { ($0.node, $0.events) }
     var (coming, running) = (all.sorted { $0.events.lowerBound < $1.events.lowerBound }[...], all[..<0])
     for index in all.flatMap({ [$0.events.lowerBound, $0.events.upperBound] }).sorted() {
       while coming.first?.events.lowerBound == index { running.append(coming.removeFirst()) }
@@ -136,8 +142,12 @@ struct StallTracker {
     turns.isEmpty ? nil : turns[index]
   }
 
-  func finish(at end: Instant) -> [LeaderStall] {
-    stalls.filter { $0.stretch.from <= end }.map { stall in
+  func finish(at end: Instant, writable: [Writable]) -> [LeaderStall] {
+    let decisive = waits.filter { wait in
+      let last = writable[..<writable.partitioningIndex { $0.stretch.from > wait.stretch.from }].last
+      return last?.node == wait.node && last?.stretch.to == wait.stretch.from
+    }
+    return (stalls + decisive).filter { $0.stretch.from <= end }.map { stall in
       var stall = stall
       if stall.stretch.to > end { (stall.stretch.to, stall.stretch.isOpen) = (end, true) }
       return stall

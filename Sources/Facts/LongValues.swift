@@ -102,15 +102,20 @@ package final class LongValues: Hashable, Sendable {
     return short
   }
 
-  /// The most telling first: the last words of a path, its end or the beginning of a word or a hash, the other of these, a word in its middle.
+  /// The most telling first: the last words of a path, its first words, its end or the beginning of a word or a hash, the other of these, a word in its middle.
   private static func parts(of operand: String, within width: Int) -> [String] {
     let end = operand.suffix(width)
     let words = end.indices.dropLast().filter { ShortNames.isBreak(end[$0]) }.map { "…\(end[$0...].dropFirst())" }
+    let start = operand.prefix(width)
+    let heads = start.indices.dropFirst(width / 2).filter { ShortNames.isBreak(start[$0]) }.reversed().map {
+      "\(start[..<$0])…"
+    }
     let middle: [Substring] = operand.split(whereSeparator: ShortNames.isBreak).dropFirst().dropLast().filter {
       $0.count + 2 <= width
     }
     let ends = ["\(operand.prefix(width - 1))…", "…\(operand.suffix(width - 1))"]
-    return words + (operand.contains(where: ShortNames.isBreak) ? [ends[1], ends[0]] : ends) + middle.map { "…\($0)…" }
+    return words + heads + (operand.contains(where: ShortNames.isBreak) ? [ends[1], ends[0]] : ends)
+      + middle.map { "…\($0)…" }
   }
 }
 

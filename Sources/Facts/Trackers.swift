@@ -184,7 +184,7 @@ struct Trackers {
     (facts.hasRoles, facts.deadLinks) = (leaders.hasRoles, leaders.links)
     facts.lostFollowers = leaders.lostFollowers.filter { $0.at >= begin }
     (facts.memberships, facts.ownMemberships) = (members.changes, members.own)
-    facts.leaderStalls = (stalls.finish(at: end) + leaders.finishStalls(at: end)).sorted {
+    facts.leaderStalls = (stalls.finish(at: end, writable: facts.writable) + leaders.finishStalls(at: end)).sorted {
       $0.stretch.from < $1.stretch.from
     }
     facts.hindrances = hindrances.finish(at: end)

@@ -405,8 +405,8 @@ extension Wording {
   // MARK: Numbers of things
 
   /// " and three more commands" where a sentence names the first of several.
-  func more<Element>(than group: [Element], of noun: String = "command") -> String {
-    group.count == 1 ? "" : " and \(Self.count(group.count - 1, "more " + noun))"
+  func more<Element>(than group: [Element]) -> String {
+    group.count == 1 ? "" : " and \(Self.count(group.count - 1, "more command"))"
   }
 
   /// "once", "twice", "three times".

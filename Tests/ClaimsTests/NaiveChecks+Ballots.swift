@@ -62,11 +62,15 @@ extension NaiveChecks {
         before.filter { $0.kind == kind && $0.node == manager }.compactMap { $0.number("message") }
           .compactMap { run.messages[$0] }
       }
-      let asked = run.messages.values.filter { $0.source == manager && $0.sent < at }.map(\.target)
-      let silent = run.nodes.filter { asked.contains($0) && !messages("receive").map(\.source).contains($0) }
+      let asked = run.messages.values.filter { $0.source == manager && $0.sent < at && $0.kind == "ask" }.map(\.target)
+      let voters = messages("receive").filter { $0.type != "inquiry" }.map(\.source)
+      let silent = run.nodes.filter { asked.contains($0) && !voters.contains($0) }
       let stopped = before.filter { $0.kind == "drop" && $0.text("cause") == "partition" }
         .compactMap { $0.number("message") }.compactMap { run.messages[$0] }
-      let areCutOff = silent.allSatisfy { node in stopped.contains { Set([$0.source, $0.target]) == [node, manager] } }
+      let areCutOff = silent.allSatisfy { node in
+        stopped.contains { Set([$0.source, $0.target]) == [node, manager] && $0.type != "inquiry" }
+          && !run.events.contains { ["crash", "stop", "pause"].contains($0.kind) && $0.node == node && $0.time <= at }
+      }
       return at == run.events("decide", on: manager).first?.time && claim["nodes"].texts == silent
         && claim["cut_off"].flag == areCutOff
         && !before.contains { ["crash", "pause"].contains($0.kind) && $0.node == manager }

@@ -94,6 +94,13 @@ extension NaiveChecks {
       return zip(answers, answers.dropFirst()).contains { $0 == claim["from_us"].number && $1 == claim["to_us"].number }
     },
     "stalls on its disk": { run, claim in run.hasStall(claim) },
+    "waits for answers": { run, claim in
+      run.leaderStalls.contains { stall in
+        stall.node == claim["node"].text && run.seen(stall.from) == claim["at_us"].number
+          && !run.events("commit", on: stall.node).contains { stall.from < $0.time && $0.time < stall.to }
+          && (stall.to > run.end || run.events("state", on: stall.node).contains { $0.time == stall.to })
+      }
+    },
     "is cut off by losses": { run, claim in
       guard let node = claim["node"].text, let at = claim["at_us"].number else { return false }
       let reached = run.reach(of: node, at: at)

@@ -350,7 +350,10 @@ enum NaiveChecks {
         $0.kind == "append" && $0.number("index") == index
       }
       let (then, atEnd) = (run.logs(before: place), run.logs(before: run.events.count))
-      let holders = run.nodes.filter { $0 == node || then[$0]?[index]?.value == old }
+      let witnessed = then[node]?[index]?.term.map { NaiveRun.Entry(term: $0, value: nil) }
+      let holders = run.nodes.filter {
+        $0 == node || then[$0]?[index]?.value == old || witnessed != nil && then[$0]?[index] == witnessed
+      }
       return new?.text("value") ?? "" == claim["new"].text ?? "" && holders == claim["holders"].texts
         && claim["gone"].flag == !run.nodes.contains { atEnd[$0]?[index]?.value == old }
     },

@@ -17,15 +17,21 @@ extension NaiveRun {
       }
       let handover = turn.flatMap { events[$0].kind == "transfer" ? max($0, commit ?? 0) : nil }
 
-      let fault =
-        (first..<last).last {
-          ["crash", "stop", "pause", "partition"].contains(events[$0].kind)
-            || events[$0].kind == "drop" && events[$0].text("code") == "dead-link"
-        } ?? 0
+      let faults = (first..<last).filter {
+        ["crash", "stop", "pause", "partition"].contains(events[$0].kind)
+          || events[$0].kind == "drop" && events[$0].text("code") == "dead-link"
+      }
       let appends = own.filter { events[$0].kind == "append" }
+      let firstCommit = own.first { events[$0].kind == "commit" && $0 > appends.first ?? .max }
+      let patience = max(50_000, firstCommit.map { 2 * (events[$0].time - events[appends[0]].time) } ?? 0)
       let committed = commit.flatMap { events[$0].number("index") } ?? 0
       let hasRest = appends.contains { $0 < commit ?? 0 && events[$0].number("index") ?? 0 > committed }
-      let since = hasRest && commit ?? 0 > fault ? commit : appends.first { $0 > max(fault, commit ?? 0) }
+      var since = hasRest ? commit : appends.first { $0 > commit ?? 0 }
+      while let start = since, let fault = faults.first(where: { $0 > start }),
+        events[fault].time - events[start].time < patience
+      {
+        since = appends.first { $0 > fault }
+      }
       let givesUp = end.text("code") == "heard-no-majority"
       let wait = since.flatMap { givesUp && end.time - events[$0].time >= 50_000 ? $0 : nil }
       return [handover, wait].compactMap(\.self).map { (lead.node, events[$0].time, end.time, nil) }

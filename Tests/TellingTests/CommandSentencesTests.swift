@@ -113,7 +113,7 @@ import Timelines
         "10 ms: **x=1 and two more commands reach no majority:** only A appends them, and they are not committed by the end."
       ))
     // The third is given up with the others, though nothing takes its place.
-    #expect(story.contains("90 ms: **x=1 and two more writes are overwritten** on A."))
+    #expect(story.contains("90 ms: **x=1 and two more commands are overwritten** on A."))
   }
 
   @Test func `what a second node of Raft commits along with a later entry is not called uncommitted`() {

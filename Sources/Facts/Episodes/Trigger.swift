@@ -5,7 +5,7 @@ package struct Trigger: Hashable, Claimable {
   /// Nodes that went down or paused.
   package var outages: [Outage]
   package var cuts: [Cut]
-  /// The leader that stepped down, where neither happened.
+  /// The leader that stepped down, or took no more writes in order to hand over, where neither happened.
   package var fallen: Leadership?
   /// That of the leader, where nothing else happened.
   package var stall: LeaderStall?
@@ -20,7 +20,7 @@ extension RunFacts {
   /// One for each gap. O(leaderships + gaps × log faults).
   package func triggers(of gaps: [Stretch]) -> [Trigger] {
     let fallen = leaderships.filter { if case .steppedDown = $0.ending { true } else { false } }
-    let falls = Dictionary(fallen.map { ($0.stretch.to, $0) }) { first, _ in first }
+    let falls = Dictionary(fallen.map { ($0.stretch.to, $0) } + handingOver(fallen)) { first, _ in first }
     return gaps.map { gap in
       func beginning<Fault>(_ faults: [Fault], _ stretch: (Fault) -> Stretch) -> [Fault] {
         faults[faults.partitioningIndex { gap.from - stretch($0).from <= tolerance }...]
@@ -32,6 +32,16 @@ extension RunFacts {
         trigger.stall = leaderStalls.first { $0.stretch.from == gap.from && !$0.stretch.isEarlier }
       }
       return trigger
+    }
+  }
+
+  /// Those of some leads that end with a handover, each with the instant from which on it commits nothing. O(events) where there are handovers.
+  private func handingOver(_ leads: [Leadership]) -> [(Instant, Leadership)] {
+    guard !handovers.isEmpty else { return [] }
+    let ends = Dictionary(grouping: leads, by: \.stretch.to)
+    return IdleEnding.all(in: timeline, dialect).filter(\.isHandover).compactMap { ending in
+      let (first, last) = (timeline.events[ending.events.lowerBound], timeline.events[ending.events.upperBound])
+      return ends[last.time]?.first { $0.node == ending.node }.map { (first.time, $0) }
     }
   }
 }

@@ -85,7 +85,7 @@ extension Episodes {
     return absences.count == silent.count ? absences : []
   }
 
-  /// Of a simulated manager that has run all the time, and is the first to abort: whom it has asked and has not heard by then. O(events).
+  /// Of a simulated manager that has run all the time, and is the first to abort: whom it has asked and has no vote of by then. O(events).
   package func overdueVotes(in transaction: Transaction) -> OverdueVotes? {
     guard let decision = facts.decided.first, decision.node == transaction.manager,
       facts.text(decision.value) == RunFacts.abort, !facts.isImported, facts.begin == .zero, facts.liars.isEmpty,
@@ -101,14 +101,18 @@ extension Episodes {
     for event in facts.events(from: .zero, to: decision.at).prefix(while: { $0.kind != .decide }) where event.isMessage
     {
       let message = facts.message(event.message)
-      let ends = [message.source, message.target]
+      let isQuestion = message.source == decision.node && message.messageClass == .ask
+      let isVote = message.target == decision.node && [.yes, .no].contains(message.messageClass)
       switch event.kind {
-      case .send where event.node == decision.node: asked.insert(message.target)
-      case .receive where event.node == decision.node: heard.insert(message.source)
-      case .drop where event.cause == .partition && ends.contains(decision.node): parted.formUnion(ends)
+      case .send where isQuestion: asked.insert(message.target)
+      case .receive where isVote: heard.insert(message.source)
+      case .drop where event.cause == .partition && (isQuestion || isVote):
+        parted.insert(isVote ? message.source : message.target)
       default: break
       }
     }
+    // Who is down or paused might not have voted without a cut either.
+    parted.subtract(facts.outages.filter { $0.stretch.from <= decision.at }.map(\.node))
     let nodes = asked.subtracting(heard).sorted()
     return nodes.isEmpty ? nil : OverdueVotes(decision: decision, nodes: nodes, areCutOff: parted.isSuperset(of: nodes))
   }
@@ -132,7 +136,7 @@ package struct OverdueVotes: Hashable, Claimable {
   package var decision: Decision
   /// In node order.
   package var nodes: [NodeID]
-  /// Whether a cut has stopped the question to each of them, or its answer.
+  /// Whether a cut has stopped the question to each of them, or its vote, and they have run all the time.
   package var areCutOff: Bool
 
   package var claims: [Claim] {

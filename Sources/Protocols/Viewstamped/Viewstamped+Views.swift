@@ -98,7 +98,7 @@ extension Viewstamped {
     else { return }
     becomeNormal(in: latest, with: state, Cause("has recovered"), &turn)
     let entries = state.entries.count == 1 ? "1 entry" : "\(state.entries.count) entries"
-    let log = state.entries.isEmpty ? "the primary has no entry yet" : "\(entries) from the primary"
+    let log = state.entries.isEmpty ? "the primary had no entry yet" : "\(entries) from the primary"
     turn.recordMilestone("recovered", "recovers without a disk: \(log)")
   }
 }

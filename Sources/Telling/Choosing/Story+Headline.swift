@@ -28,7 +28,7 @@ extension Story {
       }
     }
     if let served = clientsServed(), let title = served.title(in: words) { return (served, title) }
-    if !remarksOnTurningAway().isEmpty, let refusal = weightiestRemark(where: { $0 is Answers }),
+    if run.isWhole, !remarksOnTurningAway().isEmpty, let refusal = weightiestRemark(where: { $0 is Answers }),
       let title = refusal.title(in: words)
     {
       return (refusal, title)
@@ -53,8 +53,9 @@ extension Story {
       let calm = NobodySuspected(suspicions: Count("suspicions", 0), outages: facts.outages)
       return (calm, calm.wordings(in: words)[0])
     }
-    // Beside a fault, any step of the protocol says more than how many messages there are.
-    if !facts.isImported, !facts.faults.isEmpty, let remark = weightiestRemark(where: { $0 is TakesStep }),
+    // Beside a fault, any step of the protocol or answer to a client says more than how many messages there are.
+    if !facts.isImported, !facts.faults.isEmpty,
+      let remark = weightiestRemark(where: { $0 is TakesStep }) ?? weightiestRemark(where: { $0 is Answers }),
       let title = remark.title(in: words)
     {
       return (remark, title)

@@ -49,8 +49,12 @@ extension Story {
     let cut = facts.cuts.first {
       $0.stretch.holds(at: detection.at) && $0.separates(detection.suspect, from: detection.node)
     }
-    let pause = cut == nil ? outages.first { $0.stretch.holds(at: detection.at) && !$0.stretch.isEarlier } : nil
-    return SuspectsTheRunning(detection: detection, end: step, pause: pause, cut: cut)
+    if let pause = outages.first(where: { $0.stretch.holds(at: detection.at) }) {
+      return SuspectsTheRunning(detection: detection, end: step, pause: pause, cut: nil)
+    }
+    // Only of what has run all the time: a window does not know of an outage that has ended before it.
+    guard facts.begin == .zero, outages.isEmpty else { return nil }
+    return SuspectsTheRunning(detection: detection, end: step, pause: nil, cut: cut)
   }
 
   /// Whether it declares a node down that has run all the time, without so much as a pause.

@@ -9,10 +9,12 @@ extension Story {
       // What was over before the part that is told is no news.
       guard decision.stretch.to >= facts.begin, facts.nodes.count > 1 else { return nil }
       let tosses = run.isWhole ? facts.tosses.count { $0.at <= decision.stretch.to } : 0
+      let fallen = facts.outages.filter { $0.isDown && $0.stretch.isOpen && !decision.nodes.contains($0.node) }
       return DecideBy(
         decision: decision, nodes: Count("nodes", facts.nodes.count),
         tosses: tosses == 0 ? nil : Count("tosses until the last decision", tosses),
-        areSomeEarlier: decision.hearings.contains { $0 < facts.begin })
+        areSomeEarlier: decision.hearings.contains { $0 < facts.begin },
+        fallen: fallen.count + decision.nodes.count == facts.nodes.count ? fallen : [])
     }
     if facts.decisions.count > 1, facts.begin == .zero { return DecideApart(decisions: facts.decisions) }
     if facts.tellsOfDecisions, facts.decisions.isEmpty, run.isWhole, facts.shown == nil, facts.messages.sent > 0 {
@@ -23,6 +25,7 @@ extension Story {
     if facts.replication?.divergences.isEmpty == false { return nil }
     if facts.spreads.count > 1 { return itemsEverywhere }
     if let oldNews { return oldNews }
+    if facts.replication != nil, item.stretch.to < facts.begin { return nil }
     // Only what the mail missed is no count of the spread itself.
     let method = SpreadMethod(of: item, in: facts.timeline, told: facts.dialect)
     return SpreadLesson(

@@ -43,7 +43,7 @@ extension Story {
       return SidesReunite(reunion: reunion, conflict: openConflict(after: reunion, store), laterWrite: write)
     }
     if last.stretch.isOpen { return nil }
-    if let exchange = store.busiestTreeExchange, exchange.isComplete {
+    if let exchange = store.busiestTreeExchange, exchange.isComplete, exchange.crossed.contains(where: \.isNews) {
       return HashesFind(exchange: exchange, isOneWay: facts.onlySender(in: exchange) != nil)
     }
     return milestone() ?? AgreeWithin(divergences: store.divergences)

@@ -14,7 +14,11 @@ extension Story {
     if let wait = episodes.wait(in: transaction), wait.until != nil || wait.outage.stretch.isOpen {
       return TransactionBlocked(wait: wait, decision: isEnded ? facts.decisions[0] : nil)
     }
-    if let unheard = episodes.unheard(in: transaction) { return DecisionUnheard(unheard: unheard) }
+    if let unheard = episodes.unheard(in: transaction) {
+      let undecided = transaction.prepared.map(\.node).filter { transaction.ends[Int($0.index)] == nil }
+      let fallen = facts.outages.filter { $0.isDown && $0.stretch.isOpen && undecided.contains($0.node) }
+      return DecisionUnheard(unheard: unheard, fallen: fallen)
+    }
     if let held = episodes.heldBack(in: transaction), !held.cut.stretch.isEarlier {
       return WaitBehindCut(transaction: transaction, held: held)
     }

@@ -40,9 +40,11 @@ extension Story {
 
   /// Of a simulated run in which no message is sent: the first request that its node refuses, which is why.
   func remarksOnTurningAway() -> [Draft] {
-    guard facts.messages.sent == 0, run.isWhole, !facts.isImported, !facts.dialect.capabilities.has(.registers),
-      !facts.requests.contains(where: \.succeeded),
-      let request = facts.requests.first(where: { $0.answered != nil }), let answer = request.answered
+    guard facts.messages.sent == 0, facts.begin == .zero, facts.shown == nil, !facts.isImported,
+      !facts.dialect.capabilities.has(.registers), !facts.requests.contains(where: \.succeeded),
+      let request = facts.requests.first(where: { $0.answered != nil }), let answer = request.answered,
+      // The remark on a request that comes again says whom it finds down.
+      request.attempts.count == 1 || !request.foundNodeDown
     else { return [] }
     return [
       Draft(Answers(request: request, answer: answer, quorum: nil), at: answer.at, node: answer.node, Weight.operation)

@@ -67,7 +67,7 @@ struct Story {
     let (fall, focus) = ((headline as? LeaderFalls)?.fall, Self.focus(of: headline, among: remarks))
     let victory = (successor(in: headline) ?? endOfLongestStandstill(of: headline)).flatMap(remark(onVictoryOf:))
     let outages =
-      (isAboutIncidents ? headline as? LeadsOn : nil)?.outages
+      (isAboutIncidents ? headline as? LeadsOn : nil)?.outages ?? (headline as? MajorityLost)?.named
       ?? [fall?.outage ?? (headline as? SuspectsTheFallen)?.outage ?? (headline as? SuspectsTheRunning)?.pause]
       .compactMap(\.self)
     let verdicts = verdicts(in: headline)
@@ -81,6 +81,7 @@ struct Story {
       case _ where draft.outage.map(outages.contains) == true || verdicts.contains(where: draft.isLike): true
       case is Wins where draft.at == victory?.at: true
       case is TakesOffice where draft.at == (headline as? OfficeShared)?.shared.stretch.from: true
+      case let split as VotesSplit where split.election == (headline as? SplitVotes)?.lost.first: true
       case is NetworkCut, is LeaderCut: draft.at == cut?.at
       case _ where deposed.contains { $0.stretch.to == draft.at && $0.node == draft.node }: true
       default: draft.at == focus && Self.focus(of: headline, among: [draft]) == focus
@@ -198,8 +199,9 @@ struct Story {
     }
     // The only loss of a run may be what its protocol's steps answer.
     let isAnswered = facts.firstLosses.count == 1 && milestone() != nil
-    let hasRoom = drafts.count { !($0.sentence is HeldApart) } < 3 || isAnswered
-    if hasRoom, !facts.hasRoles || hasOffices && facts.leaderships.isEmpty, facts.liars.isEmpty {
+    let isInVain = hasOffices && facts.leaderships.isEmpty
+    let hasRoom = drafts.count { !($0.sentence is HeldApart) } < 3 || isAnswered || isInVain
+    if hasRoom, !facts.hasRoles || isInVain, facts.liars.isEmpty {
       drafts += lossRemarks().map {
         isAnswered ? Draft($0.sentence, at: $0.at, node: $0.node, Weight.answeredLoss) : $0
       }

@@ -74,6 +74,7 @@ public struct IncidentList {
       case .disk: "slow disk"
       case .handover: "failed handover"
       case .losses: "lost messages"
+      case .answers: "missing answers"
       }
     }
     for stall in stalls where !parts.contains(stall) { parts.append(stall) }

@@ -206,8 +206,9 @@ struct EntryOverwritten: Remark {
   func told(in words: Wording) -> Prose {
     let lost = entries[0]
     let after = cut.map { ", \(lost.at - $0.stretch.to) after \(words.heal(of: $0, before: lost.at))" } ?? ""
-    let what =
-      "\(words.value(lost.old))\(words.more(than: entries, of: "write")) \(entries.count == 1 ? "is" : "are") \(entries.fate)"
+    // A change of members is no write.
+    let rest = entries.count == 2 ? " and \(words.value(entries[1].old))" : words.more(than: entries)
+    let what = "\(words.value(lost.old))\(rest) \(entries.count == 1 ? "is" : "are") \(entries.fate)"
     let by = entries.count == 1 ? words.replacement(of: lost) : ""
     return say("", what, "\(by) on \(words.name(lost.node))\(after).")
   }

@@ -22,6 +22,13 @@ struct NetworkCut: Remark {
       let areAll = isOfAll && !words.isNamed(nodes) && words.isNamed(beside) && !words.leavesOutNodes(cut.sides)
       return areAll ? "the other \(Wording.word(nodes.count))" : nil
     }
+    if cut.oneWay, let few = smallerSide(words) {
+      let (named, rest) = (
+        words.names(few).replacing(" and ", with: " or "), Wording.word(cut.sides.joined().count - few.count)
+      )
+      let ends = few == sources.sorted() ? (named, "the other \(rest)") : ("the other \(rest)", named)
+      return say("", words.opening(of: cut, place), " Nothing from \(ends.0) reaches \(ends.1).\(consequence(words))")
+    }
     let who = others(sources, beside: targets) ?? words.list(sources, "or")
     let whom =
       others(targets, beside: sources)
@@ -30,13 +37,27 @@ struct NetworkCut: Remark {
       cut.oneWay
       ? " Nothing from \(who) reaches \(whom)."
       : " \(parting(words))\(isLeaderless && lapse == nil ? ", with no \(words.leader.one)" : "")."
-    let count = lapse == nil ? "" : " No node reaches a \(words.majority) now."
-    return say("", words.opening(of: cut, place), text + count)
+    return say("", words.opening(of: cut, place), text + consequence(words))
+  }
+
+  private func consequence(_ words: Wording) -> String {
+    lapse == nil ? "" : " No node reaches a \(words.majority) now."
+  }
+
+  /// Of two sides that have all nodes and too long names for a list: a picture may have no wall to tell who is where.
+  private func smallerSide(_ words: Wording) -> [NodeID]? {
+    guard isOfAll, cut.sides.count == 2, !words.leavesOutNodes(cut.sides), !cut.sides.contains(where: words.isNamed),
+      let few = cut.sides.min(by: { $0.count < $1.count })?.sorted(), few.count <= 4
+    else { return nil }
+    return (25...80).contains(words.members(few).count) ? few : nil
   }
 
   /// "A and C are parted from four others"; three sides and more in braces.
   private func parting(_ words: Wording) -> String {
     let sides = cut.sides.map { $0.sorted() }.sorted { $0.count < $1.count }
+    if let few = smallerSide(words) {
+      return "\(words.names(few)) are parted from the other \(Wording.word(sides[1].count))"
+    }
     guard isOfAll, sides.count == 2, words.isNamed(sides[0]), words.isNamed(sides[1]) || !words.leavesOutNodes(sides)
     else {
       return Wording.capitalised(words.sides(cut.sides))

@@ -27,7 +27,10 @@ struct LongestVacancy: Remark {
       return " after the network \(cut.provenance == .logged ? "is" : "appears") cut"
     }
     if let stall = trigger.stall { return " after \(words.told(stall))" }
-    return trigger.fallen.map { " after \(words.name($0.node)) steps down" } ?? ""
+    // One that hands over has taken no writes for a while by then.
+    return trigger.fallen.map {
+      " \($0.stretch.to > longest.stretch.from ? "as" : "after") \(words.name($0.node)) steps down"
+    } ?? ""
   }
 }
 

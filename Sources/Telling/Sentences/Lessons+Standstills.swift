@@ -19,6 +19,12 @@ struct MajorityLost: Headline {
 
   func title(in words: Wording) -> String? { longTitle(in: words) }
 
+  /// The outages of which its words tell, where they are few enough to have a remark each.
+  var named: [Outage] {
+    standstill.outages.count <= 2 && standstill.outages.allSatisfy { $0.stretch.to >= standstill.stretch.to }
+      ? standstill.outages : []
+  }
+
   private func lapses(in words: Wording, cut noun: String) -> [String] {
     let stretch = standstill.stretch
     let length =

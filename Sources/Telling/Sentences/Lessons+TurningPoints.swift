@@ -110,7 +110,8 @@ struct RemarkHeads: Headline {
     // "The cut." only announces what follows.
     if remark is NetworkCut || remark is LeaderCut {
       let rest = String(after.dropFirst().dropLast())
-      return rest.hasPrefix("{") ? ["The network is cut: \(rest)", "The network is cut"] : [rest]
+      if rest.hasPrefix("{") { return ["The network is cut: \(rest)", "The network is cut"] }
+      return rest.count > TitleLength.limit && remark is NetworkCut ? ["The network is cut"] : [rest]
     }
     let clause = (before.hasSuffix(". ") ? "" : before) + spans.dropFirst(core).prefix(1).map(\.text).joined()
     let whole = String((clause + after).dropLast())

@@ -86,8 +86,11 @@ struct SuspectsTheRunning: Headline {
   func wordings(in words: Wording) -> [String] {
     let (watcher, suspect) = (words.name(detection.node), words.name(detection.suspect))
     let (verb, length) = (words.verb(of: detection), "for \(end.at - detection.at)")
-    guard pause == nil else {
-      return ["\(suspect) pauses, and \(watcher) \(verb.one) it \(length)", "A paused node is \(verb.done) \(length)"]
+    if let pause {
+      let state = pause.stretch.isEarlier ? "is paused" : "pauses"
+      return [
+        "\(suspect) \(state), and \(watcher) \(verb.one) it \(length)", "A paused node is \(verb.done) \(length)",
+      ]
     }
     let plain = "\(watcher) wrongly \(verb.one) \(suspect) \(length)"
     return (cut == nil ? [] : ["Behind a cut, \(plain)"]) + [plain, "A node that runs is \(verb.done) \(length)"]

@@ -63,7 +63,7 @@ struct Tosses: Remark {
 
 // MARK: Above the picture
 
-/// "All four nodes decide “commit” by 52 ms."
+/// "All four nodes decide “commit” by 52 ms", "Four of five decide “commit” by 45 ms; C is down."
 struct DecideBy: Headline {
   let decision: Spread
   let nodes: Count
@@ -71,6 +71,8 @@ struct DecideBy: Headline {
   let tosses: Count?
   /// Whether some have decided before what is told.
   let areSomeEarlier: Bool
+  /// Of all that have not decided, where all of those are down at the end; else none.
+  let fallen: [Outage]
 
   func wordings(in words: Wording) -> [String] {
     let count = decision.nodes.count
@@ -82,7 +84,11 @@ struct DecideBy: Headline {
     let coins = tosses.map {
       ["after \(Wording.count($0.number, "coin toss", plural: "coin tosses")), \(decide) \(what)"]
     }
-    return ((coins ?? []) + ["\(decide) \(what) \(when)", "\(decide) \(when)"]).map(Wording.capitalised)
+    let others = [words.list(fallen.map(\.node).sorted()), fallen.count == 1 ? "the other" : "the others"]
+    let excused = (fallen.isEmpty ? [] : others).map {
+      "\(decide) \(what) \(when); \($0) \(fallen.count == 1 ? "is" : "are") down"
+    }
+    return ((coins ?? []) + excused + ["\(decide) \(what) \(when)", "\(decide) \(when)"]).map(Wording.capitalised)
   }
 }
 

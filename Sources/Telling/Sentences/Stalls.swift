@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Timelines
 
@@ -11,6 +12,7 @@ struct LeaderStalls: Remark {
       case .disk: "sends nothing while it waits for a write"
       case .handover: "takes no write meanwhile"
       case .losses: "exchanges none with a \(words.majority)"
+      case .answers: "\(words.commit.one) nothing meanwhile"
       }
     return say("", words.told(stall), ": it \(effect).")
   }
@@ -35,6 +37,7 @@ extension Wording {
     return switch stall.cause {
     case .disk: "\(subject) stalls on its disk"
     case .losses: "\(name(stall.node)) is \(stall.stretch.isEarlier ? "still " : "")cut off by lost messages"
+    case .answers: "\(subject) waits in vain for answers"
     case .handover(let successor): "\(subject) waits in vain for \(name(successor)) to take over"
     }
   }

@@ -81,9 +81,12 @@ struct StaysPrepared: Remark {
 /// "One prepared node has not heard “abort” by the end."
 struct DecisionUnheard: Headline {
   let unheard: UnheardDecision
+  /// Of other prepared nodes, which have not heard it either and are not counted.
+  let fallen: [Outage]
 
   func wordings(in words: Wording) -> [String] {
-    let who = Wording.capitalised(Wording.count(unheard.nodes.count, "\(words.prepare.done) node"))
+    let noun = "\(fallen.isEmpty ? "" : "running, ")\(words.prepare.done) node"
+    let who = Wording.capitalised(Wording.count(unheard.nodes.count, noun))
     let verb = unheard.nodes.count == 1 ? "has" : "have"
     return ["\(who) \(verb) not heard “\(words.text(unheard.decision.value))” \(words.byTheEnd)"]
   }
