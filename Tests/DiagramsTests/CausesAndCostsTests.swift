@@ -68,12 +68,84 @@ struct CausesAndCostsTests: SpaceTimeCases {
   }
 
   @Test(arguments: seeds)
+  func `a harmless crash does not shorten a wait for answers, nor is it blamed`(seed: UInt64) throws {
+    let events = ["at: 520ms, propose: x=2, to: A", "at: \(600 + 5 * seed)ms, crash: E"]
+    let rule = "hold every message to A sent 500ms..1500ms until the next nothing"
+    let run = try service("checkQuorum: on", seed: seed, events, more: "network: {rules: [\"\(rule)\"]}")
+    let facts = RunFacts(of: run, in: library)
+    #expect(facts.writable[0].stretch.to == facts.requests[0].at)
+    #expect(facts.interruptions.first?.trigger.stall?.cause == .answers)
+  }
+
+  @Test(arguments: seeds)
+  func `writes that stop for a handover are put down to its leader`(seed: UInt64) throws {
+    let events = ["at: \(500 + 7 * seed)ms, propose: transfer B, to: A", "at: 900ms, crash: A"]
+    let facts = RunFacts(of: try service("checkQuorum: on", seed: seed, events), in: library)
+    #expect(facts.interruptions.map(\.trigger.fallen) == [facts.leaderships[0]])
+  }
+
+  @Test(arguments: seeds)
+  func `a cut is not blamed for the vote of a node that is down`(seed: UInt64) throws {
+    let events = [
+      "at: 2ms, \(seed % 2 == 0 ? "crash" : "pause"): etcd-3", "at: 5ms, partition: [[etcd-3], [others]]",
+      "at: 10ms, propose: x=1, to: etcd-1",
+    ]
+    let title = try scene(ownRun(of: "two-phase-commit", seed: seed, seconds: 1, events)).title
+    #expect(title.contains("vote") && !title.contains("cut"), "\(title)")
+  }
+
+  @Test(arguments: seeds)
+  func `a paused node is not wrongly suspected, in any window and behind any cut`(seed: UInt64) throws {
+    let events = [
+      "at: 310ms, pause: etcd-1", "at: 400ms, partition: [[etcd-1], [others]]", "at: \(700 + 20 * seed)ms, heal: all",
+      "at: 1200ms, resume: etcd-1",
+    ]
+    let run = try ownRun(of: "failure-detector", seed: seed, seconds: 2, events)
+    let from = Instant.zero + .milliseconds(seed % 2 == 0 ? 0 : 320)
+    let title = try scene(run) { $0.from = from }.title
+    #expect(title.contains("pause") && !title.contains("wrongly"), "\(title)")
+  }
+
+  @Test(arguments: seeds)
+  func `the crash that a headline names has a remark`(seed: UInt64) throws {
+    let events = [
+      "at: 300ms, crash: etcd-5", "at: 500ms, restart: etcd-5", "at: 600ms, propose: x=1, to: leader",
+      "at: 800ms, crash: etcd-6", "at: 1200ms, partition: [[etcd-1, etcd-2, etcd-3, etcd-4], [others]]",
+      "at: 1700ms, heal: all",
+    ]
+    let scene = try scene(ownRun(of: "zab-ensemble", seed: seed, nodes: 9, seconds: 2, events))
+    #expect(
+      !scene.title.contains("etcd-6 down") || text(.note, in: scene).contains(/etcd-6 +crashes/), "\(scene.title)")
+  }
+
+  @Test(arguments: seeds)
+  func `where all who have not decided are down, the headline says so`(seed: UInt64) throws {
+    let events = ["at: 10ms, propose: x=1, to: etcd-1", "at: 12ms, crash: etcd-3"]
+    let title = try scene(ownRun(of: "reliable-broadcast", seed: seed, seconds: 1, events)).title
+    #expect(title.hasSuffix("; etcd-3 is down"), "\(title)")
+  }
+
+  @Test(arguments: seeds)
+  func `a note at the instant of a heal has its flag`(seed: UInt64) throws {
+    let events = [
+      "at: 2s, partition: [[etcd-1, etcd-2], [others]]", "at: \(3_000 + 100 * seed)ms, heal: all",
+      "at: \(3_000 + 100 * seed)ms, note: rollback",
+    ]
+    let scene = try scene(ownRun(seed: seed, seconds: 6, events)) { $0.orientation = .right }
+    #expect(scene.items.contains { $0.tag.style == "flag" })
+  }
+
+  @Test(arguments: seeds)
   func `a witness counts among those that hold an entry`(seed: UInt64) throws {
     let events = [
       "at: 300ms, propose: x=1, to: A", "at: 400ms, partition: [[A, E], [others]]", "at: 420ms, propose: x=2, to: A",
     ]
     let run = try service("witnesses: [E]", seed: seed, events)
     #expect(RunFacts(of: run, in: library).uncommitted.map { $0.holders.map(run.name) } == [["A", "E"]])
+    let healed = try service("witnesses: [E]", seed: seed, events + ["at: 1200ms, heal: all"])
+    let holders = RunFacts(of: healed, in: library).overwritings.first?.holders.map(run.name)
+    let losers = healed.events.filter { $0.kind == .truncate }.map { run.name($0.node) }
+    #expect(holders == (losers.first == "A" ? ["A", "E"] : ["A"]))
   }
 
   @Test(arguments: seeds)

@@ -214,7 +214,7 @@ struct ConvergenceFigureTests {
     let timeline = Self.store(&random, (0..<30).map { "n\($0)" }, steps: 2_000)
     let scene = try scene(timeline)
     expectInside(scene)
-    #expect(texts(scene).contains { $0.contains("held too briefly for words") })
+    #expect(texts(scene).contains { $0.contains("no room to name") })
   }
 
   @Test func `a run of something else is refused with the reason`() throws {

@@ -102,15 +102,14 @@ enum ConvergenceLegend {
           canvas.drawMergedClock(at: point + Point(1, 0), Tag(.legend))
         })
     }
+    let listsValues = (1...3).contains(drawn.unnamedValues.count)
+    // A few narrow cells whose values are named elsewhere are seen for what they are.
+    let bare = drawn.unlabelled > mostUnremarked ? drawn.unlabelled : drawn.unnamedValues.count
     let notes = [
       (drawn.hasPrimes, "a prime (′): the same value, with another history"),
       (drawn.hasNumbers, "# equal numbers of one key are equal contents"),
-      // A few narrow cells are seen for what they are.
-      (drawn.unlabelled > mostUnremarked, "\(Wording.count(drawn.unlabelled, "value")) held too briefly for words"),
-      (
-        drawn.unlabelled <= mostUnremarked && (1...2).contains(drawn.unnamedValues.count),
-        "held too briefly for words: " + drawn.unnamedValues.map { $0.tamed(to: 24) }.joined(separator: ", ")
-      ),
+      (!listsValues && bare > 0, "no room to name \(Wording.count(bare, "value"))"),
+      (listsValues, "no room to name " + drawn.unnamedValues.map { "“\($0.tamed(to: 18))”" }.joined(separator: ", ")),
       (drawn.unnamedWrites > 0, "no room to name \(Wording.count(drawn.unnamedWrites, "write"))"),
       (drawn.lacksTints, "grey: more values at once than there are tints"),
     ]

@@ -56,21 +56,26 @@ extension KeyBlock {
     return labels
   }
 
-  /// For the legend, where all end with the same siblings and these are only counted.
+  /// For the legend: the siblings at the end that are only counted, or have no words at all.
   private func countedSiblings(beside labels: [Label]) -> [String] {
-    let ends = Set(order.map { row.original(of: row.contents(of: $0, at: story.to)) })
-    guard ends.count == 1, let end = ends.first, row.value(end).hasSiblings else { return [] }
-    let own = labels.filter { $0.holding == .value(end) }
-    guard !own.isEmpty, own.allSatisfy(\.isCount) else { return [] }
+    let ends = Set(order.map { row.original(of: row.contents(of: $0, at: story.to)) }).filter {
+      row.value($0).hasSiblings
+    }
+    guard ends.count == 1, let end = ends.first,
+      labels.allSatisfy({ $0.holding != .value(end) || $0.isCount }),
+      labels.contains(where: { $0.holding == .value(end) }) || row.value(end).words.count > Self.mostLettersAtEnd
+    else { return [] }
     return ["\(row.value(end).short) of \(title) at the end: \(row.value(end).words)".tamed(to: 74)]
   }
 
-  /// The values of which nothing else tells: no label, no write that is drawn and kept, nor what is held at the end.
+  /// More have no room in the column at the end of the rows.
+  private static let mostLettersAtEnd = 12
+
+  /// The values of which nothing else tells: no label, no flag of a write that is kept, nor what is held at the end.
   private func unnamed(among holdings: [Holding], beside labels: [Label]) -> [String] {
     let known = order.flatMap { node in
-      row.writes(of: node, in: story).filter { $0.cause != .lostWrite }.map(\.contents) + [
-        row.contents(of: node, at: story.to)
-      ]
+      let flagged = style.hasFlags ? row.writes(of: node, in: story).filter { $0.cause != .lostWrite } : []
+      return flagged.map(\.contents) + [row.contents(of: node, at: story.to)]
     }
     let told = Set(known.map { Holding.value(row.original(of: $0)) } + labels.map(\.holding))
     let numbers = Set(

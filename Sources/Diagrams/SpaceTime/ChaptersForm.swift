@@ -97,7 +97,8 @@ struct ChaptersForm {
     let part = whole.part(from: plots[0].zoom.shown.from, to: plots[1].zoom.shown.to)
     let drawn = Set(panels.flatMap { $0.arrows + $0.backdrop }.map(\.arrow.message))
     let leftOut = Legend.entry(
-      counting: whole.arrows.filter { !drawn.contains($0.message) }, besides: part.endsLeftOut(of: whole),
+      counting: whole.arrows.filter { !drawn.contains($0.message) }, of: whole.facts,
+      besides: part.endsLeftOut(of: whole),
       opening: "not drawn")
     let height = overview.drawFoot(panels, votes: nil, own: ([], leftOut), from: y, on: &canvas)
     return SpaceTimeFigure.finish(

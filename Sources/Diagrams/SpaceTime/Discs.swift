@@ -14,6 +14,8 @@ struct Discs {
     var tellsLoss = false
     /// Whether it tells that its node falls or comes back, and not of a cut that begins or heals at the same instant.
     var tellsFallOrReturn = false
+    /// Whether it is a note of the author, which is of nothing else that happens at its instant.
+    var isNote = false
   }
 
   private(set) var above: [Disc] = []
@@ -36,7 +38,7 @@ struct Discs {
     callouts.enumerated().map {
       Disc(
         first: $0 + 1, last: $0 + 1, at: $1.at, node: $1.node, tellsLoss: $1.tellsLoss,
-        tellsFallOrReturn: $1.tellsFallOrReturn)
+        tellsFallOrReturn: $1.tellsFallOrReturn, isNote: $1.isAuthors)
     }
   }
 

@@ -1,4 +1,6 @@
+import Facts
 import Scenes
+import Telling
 import Timelines
 
 extension Legend {
@@ -96,9 +98,14 @@ extension Legend {
   }
 
   /// Counts the messages that a picture leaves out: "not drawn: the start and 412 messages".
-  static func entry(counting arrows: [Arrow], besides others: [String], opening: String) -> [Page.LegendEntry] {
+  static func entry(counting arrows: [Arrow], of facts: RunFacts, besides others: [String], opening: String) -> [Page
+    .LegendEntry]
+  {
     let count = Set(arrows.map(\.message)).count
-    let parts = others + (count == 0 ? [] : ["\(count.formattedWithSeparators) \(count == 1 ? "message" : "messages")"])
+    // The subtitle of a window counts what is sent in it, which may be less.
+    let earlier = count > facts.messages.sent ? Set(arrows.filter { $0.start < facts.begin }.map(\.message)).count : 0
+    let rest = earlier == 0 ? "" : ", \(earlier.formattedWithSeparators) of them sent earlier"
+    let parts = others + (count == 0 ? [] : [Wording.count(count, "message", digits: true) + rest])
     guard let last = parts.last else { return [] }
     let list = parts.count == 1 ? last : parts.dropLast().joined(separator: ", ") + " and " + last
     return [Page.LegendEntry(words: "\(opening): \(list)", swatchWidth: -7) { _, _ in }]

@@ -196,7 +196,7 @@ extension Panel {
   /// The width of the widest number on an axis of this map.
   static func tickWidth(_ time: TimeMap, _ story: DrawnRun, _ canvas: Canvas) -> Double {
     let step = TickStep.fitting(scale: time.scale, spacing: 38, upTo: story.to).counted(story.facts.header.isOrder)
-      .on(story.facts.clock)
+      .on(story.facts.clock).onStopwatch(upTo: story.to)
     let last = time.windows.flatMap { step.ticks(from: $0.from, to: $0.to) }.max() ?? .zero
     let label = [TextRun(step.label(last, after: nil), color: canvas.theme.muted)]
     return canvas.extent(label, size: Metrics.smallSize, tabular: true).width

@@ -55,7 +55,7 @@ struct PassageForm {
     let (panel, bottom) = frame.drawPanel(style, zoom.arrows, discs, from: rows, overview.page, on: &canvas)
     let drawn = Set(panel.arrows.map(\.arrow.message))
     let leftOut = Legend.entry(
-      counting: whole.arrows.filter { !drawn.contains($0.message) },
+      counting: whole.arrows.filter { !drawn.contains($0.message) }, of: whole.facts,
       besides: whole.part(from: zoom.shown.from, to: zoom.shown.to).endsLeftOut(of: whole) + nodesLeftOut(of: panel),
       opening: "not drawn")
     let height = overview.drawFoot([panel], votes: nil, own: ([], leftOut), from: bottom, on: &canvas)

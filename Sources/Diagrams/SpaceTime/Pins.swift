@@ -127,7 +127,7 @@ private struct Pins {
   /// The cross of a loss, the end of a wall, or the place of the node at the instant.
   private static func target(of disc: Discs.Disc, on panel: Panel) -> Target? {
     let axes = panel.axes
-    guard !axes.time.isFolded(disc.at) else { return nil }
+    guard !axes.time.isFolded(disc.at), !disc.isNote || disc.node != nil else { return nil }
     if disc.tellsLoss || disc.node == nil && !panel.story.isFault(at: disc.at), let cross = panel.cross(dueAt: disc.at)
     {
       return Target(point: cross, clearance: 7)
@@ -140,12 +140,13 @@ private struct Pins {
       return Target(point: axes.point(disc.at, lost.target) + axes.point(along: 0, across: 4), clearance: 5)
     }
     let isOutage = panel.story.facts.outages.contains { $0.node == disc.node && $0.stretch.from == disc.at }
-    let isOfCut = panel.story.isCutOrHeal(at: disc.at) && !disc.tellsFallOrReturn
+    let isOfNode = disc.tellsFallOrReturn || disc.isNote
+    let isOfCut = panel.story.isCutOrHeal(at: disc.at) && !isOfNode
     if isOfCut, let wall = panel.walls.first(where: { $0.from == disc.at || $0.to == disc.at }) {
       let place = axes.point(along: axes.time.position(disc.at), across: axes.middle(after: wall.lane))
       return Target(point: place, clearance: Metrics.rightWall / 2 + Metrics.wallEnd)
     }
-    if !isOutage, !disc.tellsFallOrReturn, let corner = panel.cornerOfEnclosure(at: disc.at) {
+    if !isOutage, !isOfNode, let corner = panel.cornerOfEnclosure(at: disc.at) {
       return Target(point: corner + Point(0, 8), clearance: 8)
     }
     let signed =

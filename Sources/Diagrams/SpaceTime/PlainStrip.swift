@@ -72,7 +72,7 @@ struct PlainStrip {
     let start = self.overview.story.startLeftOut(of: whole).map { prelude.isEmpty ? "the silent start" : $0 }
     let ends = start + end == ["the silent start", "the silent end"] ? ["the silent ends"] : start + end
     leftOut += Legend.entry(
-      counting: prelude + epilogue + (spared ?? idle) + crowds,
+      counting: prelude + epilogue + (spared ?? idle) + crowds, of: overview.story.facts,
       besides: ends + self.overview.story.routineCommands { $0 < first || $0 > plain.story.to },
       opening: StripForm.opening(of: overview, isEnlarged: !crowds.isEmpty))
   }
@@ -96,7 +96,7 @@ struct PlainStrip {
     guard heard.count <= CausalChains.crowd else { return nil }
     lines = heard
     leftOut = Legend.entry(
-      counting: whole.arrows.filter { !heard.contains($0) }, besides: few.story.endsLeftOut(of: whole),
+      counting: whole.arrows.filter { !heard.contains($0) }, of: whole.facts, besides: few.story.endsLeftOut(of: whole),
       opening: StripForm.opening(of: few, isEnlarged: true))
   }
 
@@ -112,7 +112,7 @@ struct PlainStrip {
     (lines, ticks) = (chosen, RoundTicks(among: rest, in: overview, terms: .all))
     let ticked = Set(ticks.arrows)
     leftOut = Legend.entry(
-      counting: rest.filter { !ticked.contains($0) }, besides: [],
+      counting: rest.filter { !ticked.contains($0) }, of: overview.story.facts, besides: [],
       opening: StripForm.opening(of: overview, isEnlarged: !zooms.isEmpty))
   }
 
@@ -184,8 +184,10 @@ struct PlainStrip {
       leftOut = Self.legend(
         counting: (routine + heaped, victories, hiddenVotes, surplus), in: overview, isEnlarged: isEnlarged)
     }
-    leftOut += Legend.entry(counting: unfinished, besides: [], opening: "on their way at the end")
-    leftOut += Legend.entry(counting: sparePassers(), besides: [], opening: "not drawn, with both ends outside")
+    leftOut += Legend.entry(
+      counting: unfinished, of: overview.story.facts, besides: [], opening: "on their way at the end")
+    leftOut += Legend.entry(
+      counting: sparePassers(), of: overview.story.facts, besides: [], opening: "not drawn, with both ends outside")
     return isOneLine ? routine + heaped + victories : []
   }
 

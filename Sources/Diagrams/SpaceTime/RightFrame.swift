@@ -268,9 +268,7 @@ struct RightFrame {
     let discs = story.showsGist && !isBunched && ranges.count + 1 >= discs.count ? discs : ranges
     // A note on no node has no lane for its flag.
     let flags = discs.map { disc in
-      disc.first == disc.last && disc.node == nil
-        && story.caption.callouts.allSatisfy { $0.at != disc.at || $0.isAuthors }
-        && story.facts.notes.contains { $0.at == disc.at }
+      disc.first == disc.last && disc.node == nil && disc.isNote && story.facts.notes.contains { $0.at == disc.at }
     }
     let widths = zip(discs, flags).map { $1 ? 46.0 : $0.first == $0.last ? 18 : 32 }
     let instants = discs.map { min(max(time.position($0.at), time.start), time.end) }
@@ -295,7 +293,7 @@ struct RightFrame {
           canvas.theme.rule, width: 1, Tag(.connector), in: .band)
       }
       if let tie = Self.tie(from: Point(places[index], y), toCutAt: instants[index], on: canvas),
-        story.isFault(at: disc.at)
+        story.isFault(at: disc.at), !flags[index]
       {
         canvas.stroke(
           .line(tie.start, tie.end), canvas.theme.ink, width: 1, Tag(.connector, style: "to the cut"), in: .band)

@@ -166,7 +166,7 @@ struct StoryForm {
     }
     let pale = Set(panels.flatMap(\.backdrop).map(\.arrow.message))
     let leftOut = Legend.entry(
-      counting: spared.filter { !pale.contains($0.message) },
+      counting: spared.filter { !pale.contains($0.message) }, of: story.facts,
       besides: story.chosen == nil || story.isDistilled ? [] : leftOut(besideChainIn: panels), opening: "not drawn")
     let bundle = [listeners?.legend(in: story, on: canvas)].compactMap(\.self)
     let backlog = story.showsKeyMessages ? 0 : story.repliesToBacklog.count { !drawn.contains($0.message) }

@@ -51,7 +51,7 @@ struct StripForm {
       !shown.contains($0.message)
     }
     leftOut = Legend.entry(
-      counting: rest, besides: plain.story.endsLeftOut(of: whole),
+      counting: rest, of: whole.facts, besides: plain.story.endsLeftOut(of: whole),
       opening: Self.opening(of: plain, isEnlarged: !zooms.isEmpty))
     if zooms.count == 1, votes == nil { alone = PassageForm(zooms[0], under: overview, in: whole) }
   }

@@ -121,7 +121,8 @@ struct TextureForm {
     let usual = rare.isEmpty ? "Messages are counted in bars. " : "Routine messages are bars; rare ones are arrows. "
     // One line is enough for the subtitle of a chronicle.
     let reading =
-      !story.isChronicle ? usual : overview.time.folds.isEmpty && !bars.areTicks ? "Bars count messages. " : ""
+      bars.isEmpty
+      ? "" : !story.isChronicle ? usual : overview.time.folds.isEmpty && !bars.areTicks ? "Bars count messages. " : ""
     let (top, y) = overview.drawHead(reading: reading, on: &canvas)
     let allAbove = Discs(overview.remarks, enlarged: zooms).above
     var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
@@ -193,10 +194,10 @@ struct TextureForm {
     guard story.isChronicle, overview.options.width >= 600, !ends.isEmpty, let spared = bars.sparedByRule else {
       let before = whole.arrows.prefix { $0.start < story.from }.filter { $0.end < story.from }
       let after = whole.arrows[whole.arrows.partitioningIndex { $0.start > story.to }...]
-      return bars.leftOut + Legend.entry(counting: before + after, besides: ends, opening: "not drawn")
+      return bars.leftOut + Legend.entry(counting: before + after, of: story.facts, besides: ends, opening: "not drawn")
     }
     let others = "\((story.outside + spared).formattedWithSeparators) replies and other messages"
-    return Legend.entry(counting: [], besides: ends + [others], opening: "not drawn")
+    return Legend.entry(counting: [], of: story.facts, besides: ends + [others], opening: "not drawn")
   }
 
   /// The bars of the lanes to which clients come.

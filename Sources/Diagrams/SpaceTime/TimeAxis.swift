@@ -38,11 +38,11 @@ struct TimeAxis {
         let digits = [TextRun(text, color: canvas.theme.muted)]
         let width = canvas.extent(digits, size: Metrics.smallSize, tabular: true).width
         // Wide numbers keep their distance from each other, from the unit and from the edge of the page.
-        if let last, along - last.along < (isDown ? 14 : max(34, (width + last.width) / 2 + 8)) { continue }
+        let excess = isDown ? 0 : max(along + width / 2 - (axes.time.end + Metrics.rightEnd - 9), 0)
+        if let last, along - excess - last.along < (isDown ? 14 : max(34, (width + last.width) / 2 + 8)) { continue }
         if !isDown, story.facts.clock == nil, along - width / 2 < axes.time.start - Metrics.rightNameGap + 1 {
           continue
         }
-        let excess = isDown ? 0 : max(along + width / 2 - (axes.time.end + Metrics.rightEnd - 9), 0)
         // The last window of a torn axis may have no other number.
         if excess > (axes.time.folds.isEmpty && !isDense ? 0 : width / 3) { continue }
         draw(tick: text, along, across, back: excess, on: &canvas)
@@ -70,7 +70,7 @@ struct TimeAxis {
     ).counted(story.facts.header.isOrder)
       .on(story.facts.clock)
     // The steps of a post-mortem have their instants in seconds.
-    return axes.orientation == .right && !story.showsDecisive ? step.onStopwatch(upTo: story.to) : step
+    return story.showsDecisive ? step : step.onStopwatch(upTo: story.to)
   }
 
   private var tickStep: TickStep {

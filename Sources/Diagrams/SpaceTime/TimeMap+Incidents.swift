@@ -249,7 +249,9 @@ extension DrawnRun {
       caption.callouts.filter { !$0.isRoutine }.map(\.at) + facts.notes.map(\.at) + facts.hindrances.map(\.stretch.from)
       + marked + (hasRoutine && !isWorkRoutine ? instantsOfTellingRequests : [])
     var anchors = (events.values.joined().map(\.time) + facts.milestones.map(\.at) + told).filter(contains)
-    guard anchors.contains(where: { $0 > from }) else { return nil }
+    // For notes alone nothing is torn: all that would be left is some microseconds round their flags.
+    let noted = Set(facts.notes.map(\.at)).subtracting(facts.faults.flatMap { [$0.from, $0.to] })
+    guard anchors.contains(where: { $0 > from && !noted.contains($0) }) else { return nil }
     let rare = MessageClass.allCases.filter {
       $0 != .append && $0 != .ok && (1...Self.mostIncidental.messages).contains(countsByClass[Int($0.rawValue)])
     }

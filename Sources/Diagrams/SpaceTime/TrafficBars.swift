@@ -60,7 +60,10 @@ struct TrafficBars {
     for arrow in story.arrows where rare >> Int(arrow.messageClass.rawValue) & 1 == 0 || !drawn.contains(arrow.message)
     {
       let once = arrow.isDuplicate ? 0 : 1
-      guard let bar = bins.bar(of: arrow.end) else {
+      // What sets out in a fold and does not arrive in the picture is counted there.
+      guard let bar = bins.bar(of: arrow.end),
+        arrow.end <= story.to && arrow.fate != .onItsWay || !time.isFolded(arrow.start)
+      else {
         folded += once
         continue
       }
@@ -178,7 +181,10 @@ struct TrafficBars {
 
   private static func color(_ theme: Theme) -> Color { theme.append.opacity(0.72) }
 
+  var isEmpty: Bool { most == (0, 0) }
+
   func legend(_ theme: Theme) -> [Page.LegendEntry] {
+    if isEmpty { return [] }
     let (all, tallest) = (binned.formattedWithSeparators, most.received.formattedWithSeparators)
     let received = "\(all) messages in bars: received per \(bins.length) (tallest = \(tallest))"
     let fate = !hasLosses ? "no receipt seen" : spared.byChance > 0 ? "stopped by a cut" : "lost"

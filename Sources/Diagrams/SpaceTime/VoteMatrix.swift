@@ -54,7 +54,10 @@ struct VoteMatrix {
         > (story.showsDecisive && enlarged.isEmpty ? overview.order.count : Self.mostArrows)
     else { return nil }
     // The gist shows how an election was won; only where many votes were split, and no enlargement shows it, is there more to see.
-    let split = story.seen.elections.filter { $0.outcome == .split && $0.start >= story.firstFault ?? .zero }
+    let headed = story.caption.callouts.filter(\.backsHeadline).compactMap(\.tallied)
+    let split = story.seen.elections.filter {
+      $0.outcome == .split && ($0.start >= story.firstFault ?? .zero || headed.contains($0.term))
+    }
     let isShown = split.contains { election in
       enlarged.contains { $0.from <= election.start && election.start <= $0.to }
     }

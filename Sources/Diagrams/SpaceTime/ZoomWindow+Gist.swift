@@ -188,10 +188,12 @@ extension ZoomWindow {
     return index > 0 && asks(steps[index]) && asks(steps[index - 1]) && steps[index - 1].to > steps[index].from
   }
 
-  /// The exchanges, and between them the instants at which nodes go down, come back or are asked, and at which cuts begin and end; by start.
+  /// The exchanges, and between them the instants at which nodes go down, come back or are asked, at which cuts begin and end, and of notes; by start.
   private static func steps(of gist: Gist, in story: DrawnRun) -> [Gist.Exchange] {
     let stretches = story.facts.faults
-    let instants = stretches.flatMap { [$0.from, $0.to] } + story.facts.requests.flatMap(\.attempts).map(\.at)
+    let instants =
+      stretches.flatMap { [$0.from, $0.to] } + story.facts.requests.flatMap(\.attempts).map(\.at)
+      + story.facts.notes.map(\.at)
     let others = Set(instants).filter { story.from < $0 && $0 < story.to }.map {
       Gist.Exchange(arrows: [], from: $0, to: $0)
     }
@@ -206,7 +208,7 @@ extension ZoomWindow {
     let story = overview.story
     // What is over before anything goes wrong has no part in a takeover.
     let start = story.isAboutTakeover ? story.firstFault ?? .zero : .zero
-    let told = overview.callouts.filter { window.contains($0.at) && $0.at >= start && !$0.isRoutine }
+    let told = overview.callouts.filter { window.contains($0.at) && $0.at >= start && !$0.isRoutine && !$0.isAuthors }
     let isHeaded =
       story.caption.focus.map(window.contains) ?? told.contains { $0.backsHeadline && !story.isFault(at: $0.at) }
     return told.reduce(0) { $0 + max(2 * $1.weight - 90, 10) } + (isHeaded ? 300 : 0)
