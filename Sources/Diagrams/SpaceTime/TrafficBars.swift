@@ -60,16 +60,15 @@ struct TrafficBars {
     for arrow in story.arrows where rare >> Int(arrow.messageClass.rawValue) & 1 == 0 || !drawn.contains(arrow.message)
     {
       let once = arrow.isDuplicate ? 0 : 1
-      // What sets out in a fold and does not arrive in the picture is counted there.
-      guard let bar = bins.bar(of: arrow.end),
-        arrow.end <= story.to && arrow.fate != .onItsWay || !time.isFolded(arrow.start)
-      else {
+      // What waits for a paused node until the picture ends is in no bar.
+      let isHeld = arrow.end > story.to ? arrow.wait > .zero : arrow.fate == .onItsWay
+      guard let bar = bins.bar(of: arrow.end), !(isHeld && time.isFolded(arrow.start)) else {
         folded += once
         continue
       }
       let isByChance = sparesChance && arrow.isLostByChance
       let isInOutage = story.isLostInOutage(arrow)
-      let isSpared = isByChance || isInOutage || sparesReplies && !story.hasBar(for: arrow)
+      let isSpared = isHeld || isByChance || isInOutage || sparesReplies && !story.hasBar(for: arrow)
       let node = story.laneOfBar(for: arrow)
       guard !isSpared, isCovered?(node, arrow.end) != true, let row = rows[Int(node.index)] else {
         spared.all += once

@@ -78,7 +78,7 @@ extension ZoomWindow {
       if victories.contains(steps[first].from) || isAmidVotes, !holdsFocus { continue }
       var passage = Passage(window: ZoomWindow(from: steps[first].from, to: steps[first].from), arrows: [])
       var (toScale, tears, idle, hasMessagesSinceTear) = (0.0, 0, 0, false)
-      for step in steps[first...] {
+      for (index, step) in zip(first..., steps[first...]) {
         let isTorn = Double((step.from - passage.window.to).microseconds) / latency > tearingLatencies
         let isAnswered = step.arrows.contains { $0.messageClass == .ok }
         // One round with its answers stands for all.
@@ -107,7 +107,8 @@ extension ZoomWindow {
         let shown = passage.arrows.count { !$0.isDoomed }
         let score =
           weight + shown - 4 * idle - 12 * excess - costsOfTears[tears] * (story.isAboutTakeover && tears > 1 ? 3 : 1)
-        if weight > 0, hasMessagesSinceTear, shown > (overwriting == nil ? 3 : 2),
+        if weight > 0, hasMessagesSinceTear, !winsSecond(index + 1, in: steps, victories),
+          shown > (overwriting == nil ? 3 : 2),
           score > best?.score ?? 0
         {
           best = (score, passage)
@@ -180,6 +181,12 @@ extension ZoomWindow {
     let heal = story.facts.cuts.map(\.stretch.to).filter { $0 <= lost.at }.max() ?? lost.at
     if steps.flatMap(\.arrows).count(where: { heal <= $0.start && $0.end <= lost.at }) > 2 { return heal }
     return story.facts.requests.last { $0.text == lost.new && $0.at <= lost.at }?.at
+  }
+
+  /// Whether there is such a step, and it wins against the one before: a passage that ended with that would have the votes of the loser alone.
+  private static func winsSecond(_ index: Int, in steps: [Gist.Exchange], _ victories: Set<Instant>) -> Bool {
+    index < steps.count && isSecondToAsk(index, in: steps)
+      && steps[index].arrows.contains { $0.messageClass == .yes && victories.contains($0.end) }
   }
 
   /// Whether a step is a request for votes while that of a rival is under way: a passage has both or neither.

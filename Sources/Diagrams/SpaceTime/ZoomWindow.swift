@@ -41,8 +41,10 @@ struct ZoomWindow: Hashable {
       for share in [40, 25, 16, 10, 7, largestShare] as [Int64]
       where span / share >= 3 * story.typicalLatency.microseconds {
         guard let found = heaviest(moments, within: span / share, where: fits) else { continue }
-        let clarity = overview.enlargement(of: found.window.framed(in: story))?.clarity ?? 0
-        let score = Double(found.weight) * (1 - 0.9 / Double(share)) * max(clarity, 0.3)
+        let panel = overview.enlargement(of: found.window.framed(in: story))
+        // What waits for a paused node is in every window, and has a line in none.
+        if panel?.arrows.isEmpty == true, !story.facts.isImported { continue }
+        let score = Double(found.weight) * (1 - 0.9 / Double(share)) * max(panel?.clarity ?? 0, 0.3)
         if score > (best?.score ?? 0) * 1.25 { best = (score, found.window) }
       }
       return best?.window

@@ -66,6 +66,8 @@ struct TotalCost: CostHeadline {
   let interruptions: [Interruption]
   /// Where they are all that is done to the cluster.
   let restarts: RestartsInTurn?
+  /// Where each of the interruptions begins with one; else none.
+  let handovers: [Handover]
   let outages: [Outage]
   let cuts: [Cut]
 
@@ -74,7 +76,9 @@ struct TotalCost: CostHeadline {
     let goesOn = interruptions.last.map { $0.stretch.isOpen && !$0.stretch.isLater } ?? false
     let sum = "for \(Wording.length(inAll: interruptions.map(\.stretch))) in all"
     let total = sum + (goesOn ? ", and counting" : "")
-    let planned = restarts.map { ["\(Wording.count($0.outages.count, "restart")) in turn: \(lack) \(total)"] } ?? []
+    let turns = restarts.map { "\(Wording.count($0.outages.count, "restart")) in turn" }
+    let plan = turns ?? (handovers.isEmpty ? nil : Wording.count(handovers.count, "handover"))
+    let planned = plan.map { ["\($0): \(lack) \(total)"] } ?? []
     let often = Wording.times(interruptions.count)
     // "No primary with a majority twice" would be read as one who has had it twice.
     let plain = interruptions[0].lack == .ableLeader ? "\(often) \(lack), \(total)" : "\(lack) \(often), \(total)"
