@@ -99,7 +99,9 @@ struct Trackers {
       lies?.absorb(event, index: index)
       if let code = timeline.code(ofEvent: index) {
         absorbNote(event, index, timeline.text(code), in: timeline, into: &facts)
-      } else if event.label != .empty, !facts.isImported, event.time >= begin,
+      } else if event.label != .empty, event.time >= begin,
+        // The notes of an importer name their lines in the logs.
+        !facts.isImported || !timeline.lines.isEmpty && timeline.sourceLine(ofEvent: index) == nil,
         timeline.evidence(ofEvent: index).isEmpty,
         timeline.concurrentWrites(ofEvent: index) == nil
       {

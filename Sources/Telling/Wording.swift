@@ -181,6 +181,12 @@ package struct Wording {
     return zip(sides, lists).map { "{\($1 ?? Self.count($0.count, "node", digits: digits))}" }.joined(separator: " | ")
   }
 
+  /// "gives A two of three"; "brings node 19 to 16 of 31", where two numbers would meet.
+  static func gives(_ name: String, _ share: String) -> String {
+    name.last?.isNumber == true && share.first?.isNumber == true
+      ? "brings \(name) to \(share)" : "gives \(name) \(share)"
+  }
+
   /// What stands between braces, where nobody takes I for the one who speaks.
   func members(_ nodes: [NodeID]) -> String {
     nodes.map(name).map { countsNodes && $0 == Self.called("I") ? "I" : $0 }.joined(separator: ", ")

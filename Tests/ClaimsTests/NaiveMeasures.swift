@@ -274,6 +274,14 @@ enum NaiveMeasures {
         return own.first { crash.time <= $0.time && $0.time <= back }.map { $0.time - crash.time }
       }.max()
     },
+    "false-suspicions": { run in
+      guard !["attested-gossip", "store"].contains(run.header["system"].text) else { return nil }
+      return run.events("detect").count { suspicion in
+        !run.events(on: suspicion.text("suspect") ?? "").contains {
+          ["crash", "stop", "pause"].contains($0.kind) && $0.time <= suspicion.time
+        }
+      }
+    },
     "false-deaths": { run in
       guard run.header["system"].text == "swim" else { return nil }
       return run.events("note").count { note in

@@ -29,7 +29,8 @@ struct ZoomWindow: Hashable {
     guard moments.count >= 4 else { return nil }
     let surplus = overview.unfolded.surplusOfAllToAll
     let arrows = overview.arrows.filter { !surplus.contains($0.message) }
-    let (starts, ends) = (arrows.map(\.start), arrows.map(\.end).sorted())
+    // What waits for a paused node has its line where it arrives, and is in the way nowhere else.
+    let (starts, ends) = (arrows.map(\.start), arrows.map(\.landing).sorted())
     /// A stretch is of no use where its messages hide each other.
     func isLegible(_ window: ZoomWindow) -> Bool {
       starts.partitioningIndex { $0 > window.to } - ends.partitioningIndex { $0 >= window.from } <= mostMessages
@@ -42,8 +43,9 @@ struct ZoomWindow: Hashable {
       where span / share >= 3 * story.typicalLatency.microseconds {
         guard let found = heaviest(moments, within: span / share, where: fits) else { continue }
         let panel = overview.enlargement(of: found.window.framed(in: story))
-        // What waits for a paused node is in every window, and has a line in none.
-        if panel?.arrows.isEmpty == true, !story.facts.isImported { continue }
+        if let panel, !story.facts.isImported, !panel.arrows.contains(where: { panel.part.contains($0.landing) }) {
+          continue
+        }
         let score = Double(found.weight) * (1 - 0.9 / Double(share)) * max(panel?.clarity ?? 0, 0.3)
         if score > (best?.score ?? 0) * 1.25 { best = (score, found.window) }
       }

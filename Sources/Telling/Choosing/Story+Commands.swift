@@ -129,15 +129,19 @@ extension Story {
     let less = retried.count > 2 ? Weight.lessForCommonRetry : 0
     let again = retried.prefix(2).map { request in
       let last = request.attempts[request.attempts.count - 1]
-      let outage = facts.outages.first {
-        $0.node == last.node && $0.isDown && $0.stretch.from < last.at && $0.stretch.holds(at: last.at)
+      func outage(at attempt: ClientRequest.Attempt) -> Outage? {
+        facts.outages.first {
+          $0.node == attempt.node && $0.isDown && $0.stretch.from < attempt.at && $0.stretch.holds(at: attempt.at)
+        }
       }
+      let before = request.attempts.count == 3 && outage(at: last) != nil ? outage(at: request.attempts[1]) : nil
       let areAllUp = request.attempts.dropFirst().allSatisfy { one in
         !facts.outages.contains { $0.node == one.node && $0.isDown && $0.stretch.holds(at: max(one.at, facts.begin)) }
       }
       return Draft(
         AskedAgain(
-          request: request, retries: request.attempts.dropFirst().map(Retry.init), outage: outage, areAllUp: areAllUp),
+          request: request, retries: request.attempts.dropFirst().map(Retry.init), outage: outage(at: last),
+          outageBefore: before, areAllUp: areAllUp),
         at: last.at,
         node: last.node, Weight.askedAgain - less)
     }

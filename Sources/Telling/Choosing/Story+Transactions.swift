@@ -74,7 +74,12 @@ extension Story {
         PreparedFirst(transaction: transaction), at: first.lostAt ?? first.at, node: first.node, Weight.preparedFirst)
     ]
     if let wait = episodes.wait(in: transaction) {
-      drafts.append(Draft(WaitsForManager(wait: wait), at: wait.since, node: wait.nodes.last, Weight.waits))
+      let others = transaction.prepared.filter { $0.at <= wait.since && !wait.nodes.contains($0.node) }.map(\.node)
+      let absences = facts.outages.filter {
+        others.contains($0.node) && wait.since < $0.stretch.from && $0.stretch.from < wait.outage.stretch.to
+      }
+      drafts.append(
+        Draft(WaitsForManager(wait: wait, absences: absences), at: wait.since, node: wait.nodes.last, Weight.waits))
     }
     if let decision = facts.decided.first, decision.node == transaction.manager, facts.begin == .zero,
       words.text(decision.value) != words.dialect.capabilities.goodEnd,

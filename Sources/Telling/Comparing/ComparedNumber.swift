@@ -246,7 +246,8 @@ public struct ComparedNumber: Sendable {
   public static var names: [String] { measures.map(\.name) }
 
   private static let grave = [
-    "violations", "terms-led-twice", "lost-writes", "stale-reads", "false-deaths", "detections", "refused",
+    "violations", "terms-led-twice", "lost-writes", "stale-reads", "false-deaths", "false-suspicions", "detections",
+    "refused",
   ]
   private static let marked = [
     "longest-without-service", "elections", "split-votes", "ballots", "time-without-writes", "downtime",

@@ -78,7 +78,7 @@ struct Proposes: RemarkOnMessage {
     let name = words.name(proposal.node)
     let opening =
       proposal.decidingVoter.map {
-        "\(words.possessive($0)) \(words.answer.one) gives \(name) \(words.share(majority))"
+        "\(words.possessive($0)) \(words.answer.one) \(Wording.gives(name, words.share(majority)))"
       } ?? ""
     guard let value = proposal.value else { return say("", opening, ".") }
     return say(
@@ -127,7 +127,8 @@ struct DecidesFirst: RemarkOnMessage {
     let (node, at) = (first.decision.node, first.decision.at)
     let name = words.name(node)
     let opening =
-      first.decidingVoter.map { "\(words.possessive($0)) acceptance gives \(name) \(words.share(majority)). " } ?? ""
+      first.decidingVoter.map { "\(words.possessive($0)) acceptance \(Wording.gives(name, words.share(majority))). " }
+      ?? ""
     let ending =
       first.request.map { request in
         let asked =

@@ -37,7 +37,7 @@ struct CommandCommitted: RemarkOnMessage {
     let silence = isInherited && request.answered == nil ? " \(client) has no answer." : ""
     if let answer {
       let share = Wording.share(answer.quorum.members.count, of: nodes.number)
-      let gift = "\(words.possessive(answer.voter)) answer gives \(words.name(commitment.node)) \(share). "
+      let gift = "\(words.possessive(answer.voter)) answer \(Wording.gives(words.name(commitment.node), share)). "
       return say(gift, opening, "\(isInherited ? "" : when).\(silence)")
     }
     return say("", opening, "\(when)\(holding(commitment.holders, words))\(late).\(silence)")
@@ -116,6 +116,8 @@ struct AskedAgain: Remark {
   let retries: [Retry]
   /// Of the node that is asked last, if that is down.
   var outage: Outage?
+  /// Of the node that is asked before that one, if that is down too.
+  var outageBefore: Outage?
   /// False where any of them is down.
   var areAllUp = true
 
@@ -130,7 +132,8 @@ struct AskedAgain: Remark {
       case 2 where isElsewhere: " at \(words.name(asked[0])), then at \(last)"
       default: " \(Wording.times(asked.count))\(isElsewhere ? ", the last time at \(last)" : "")"
       }
-    let end = outage == nil ? "." : ", but \(last) is down."
+    let areBoth = asked.count == 2 && isElsewhere && outageBefore != nil && asked[0] != asked[1]
+    let end = outage == nil ? "." : ", but \(areBoth ? "both are" : "\(last) is") down."
     guard request.hasCrossedNetwork else { return say("", "The client retries", " \(what)\(place)\(end)") }
     return say("", "The request for \(what) \(outage == nil && areAllUp ? "arrives" : "comes") again", place + end)
   }

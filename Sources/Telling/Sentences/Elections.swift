@@ -214,7 +214,7 @@ struct Wins: RemarkOnMessage {
     let name = words.name(victory.winner)
     let opening =
       victory.decidingVoter.map {
-        "\(words.possessive($0)) \(words.answer.one) gives \(name) \(words.share(majority)). "
+        "\(words.possessive($0)) \(words.answer.one) \(Wording.gives(name, words.share(majority))). "
       } ?? ""
     if let gap = victory.gap {
       return say(

@@ -171,10 +171,13 @@ struct AbortsAfterWaiting: Headline, Remark {
 /// "A, B and C are prepared and can neither commit nor abort while M is down."
 struct WaitsForManager: Remark {
   let wait: Wait
+  /// Of other prepared nodes meanwhile, which are not counted.
+  let absences: [Outage]
 
   func told(in words: Wording) -> Prose {
-    say(
-      "\(words.opening(wait.nodes)) \(wait.nodes.count == 1 ? "is" : "are") \(words.prepare.done) and ",
+    let (plain, throughout) = wait.nodes.count == 1 ? ("is", "keeps running, is") : ("are", "keep running, are")
+    return say(
+      "\(words.opening(wait.nodes)) \(absences.isEmpty ? plain : throughout) \(words.prepare.done) and ",
       "can neither \(words.commit.many) nor \(words.abort.many)",
       " while \(words.name(wait.outage.node)) is \(wait.outage.kind == .pause ? "paused" : "down").")
   }

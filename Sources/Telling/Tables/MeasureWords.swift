@@ -163,6 +163,8 @@ struct MeasureWords: Sendable {
     "aborts": count("abort", "aborts", deed: ("aborts", "abort")),
     "false-deaths": count(
       "false death", "false deaths", deed: ("declares a live node dead", "declare a live node dead")),
+    "false-suspicions": count(
+      "false suspicion", "false suspicions", deed: ("suspects a running node", "suspect a running node")),
     "rival-leaders": count(
       "rival leader at the end", "rival leaders at the end", deed: ("ends with rival leaders", "end with rival leaders")
     ),
