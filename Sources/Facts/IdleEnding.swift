@@ -11,6 +11,8 @@ struct IdleEnding {
 
   /// What a leader has not got done since its last commit.
   private struct Lead {
+    /// How long it has stood: a round trip, while no commit tells better.
+    let candidacy: Elapsed
     var lastAppended = 0
     var firstAppend: Instant?
     /// From its first append to its first commit.
@@ -21,7 +23,7 @@ struct IdleEnding {
     var handsOverSince: Int?
 
     /// A fault may be why a young wait does not end, and cannot be why an old one has not ended yet.
-    var longestHarmlessWait: Elapsed { max(LeaderStall.shortestWait, (usualWait ?? .zero) * 2) }
+    var longestHarmlessWait: Elapsed { max(LeaderStall.shortestWait, (usualWait ?? candidacy) * 2) }
   }
 
   /// Of a leader that hands over with success, and takes no writes for that (Raft thesis §3.10); and of one that gives up by itself after it has
@@ -30,6 +32,7 @@ struct IdleEnding {
     guard case .simulated = timeline.header.source, !dialect.capabilities.has(.decree) else { return [] }
     let (abandoned, deadLink) = (timeline.label(of: Timeline.abandonedTransfer), timeline.label(of: Timeline.deadLink))
     var leads: [NodeID: Lead] = [:]
+    var stands: [NodeID: Instant] = [:]
     var endings: [IdleEnding] = []
     func forgetYoungWaits(at time: Instant) {
       for (node, lead) in leads {
@@ -72,7 +75,10 @@ struct IdleEnding {
               IdleEnding(node: event.node, events: start..<index, isHandover: start == lead.handsOverSince))
           }
         }
-        if event.role == .leader { leads[event.node] = Lead() }
+        if event.role == .leader {
+          leads[event.node] = Lead(candidacy: event.time - (stands[event.node] ?? event.time))
+        }
+        stands[event.node] = event.role == .candidate ? event.time : nil
       default: break
       }
     }

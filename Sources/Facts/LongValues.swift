@@ -97,7 +97,11 @@ package final class LongValues: Hashable, Sendable {
     lazy var excerpts = NameCut.excerpts(of: operands) { $0.count <= width }
     var short: [String: String] = [:]
     for (index, operand) in operands.enumerated() where operand.count > width {
-      short[operand] = choices[index].first { holders[$0] == 1 } ?? excerpts[index]
+      // They are sorted: if any other begins alike, one beside it does.
+      let beside = [index - 1, index + 1].filter(operands.indices.contains).map { operands[$0] }
+      let own = choices[index].first { part in holders[part] == 1 && !beside.contains { $0.hasPrefix(part.dropLast()) }
+      }
+      short[operand] = own ?? excerpts[index]
     }
     return short
   }

@@ -147,17 +147,19 @@ package struct Wording {
   package func list(_ nodes: [NodeID], _ conjunction: String = "and") -> String {
     if nodes.isEmpty { return "no node" }
     guard isNamed(nodes) else { return Self.count(nodes.count, "node") }
-    return conjunction == "and" ? names(nodes) : names(nodes).replacing(" and ", with: " \(conjunction) ")
+    return names(nodes, conjunction)
   }
 
   /// Whether a list of them names each, and does not count them.
   func isNamed(_ nodes: [NodeID]) -> Bool { nodes.count == 1 || nodes.count <= 3 && names(nodes).count <= 40 }
 
   /// Every name, however many: "A, B, C and D", "nodes 20, 30 and 36".
-  func names(_ nodes: [NodeID]) -> String {
+  func names(_ nodes: [NodeID], _ conjunction: String = "and") -> String {
     let all = nodes.map(name)
-    guard countsNodes, all.count > 1, all.allSatisfy({ $0.hasPrefix("node ") }) else { return Self.join(all) }
-    return "nodes " + Self.join(all.map { String($0.dropFirst(5)) })
+    guard countsNodes, all.count > 1, all.allSatisfy({ $0.hasPrefix("node ") }) else {
+      return Self.join(all, conjunction)
+    }
+    return "nodes " + Self.join(all.map { String($0.dropFirst(5)) }, conjunction)
   }
 
   /// The list as the opening of a sentence: "Five nodes", but never "N3" for a node called n3.
@@ -168,11 +170,11 @@ package struct Wording {
   }
 
   /// "{A, B} | {C}"; "{A} | {the other six}" or "{six nodes} | {C}" when a side is too long to write out.
-  func sides(_ sides: [[NodeID]]) -> String {
+  func sides(_ sides: [[NodeID]], letters: Int = 24) -> String {
     if sides.count > 3 { return "into \(Self.count(sides.count, "side"))" }
     let lists = sides.map { side -> String? in
       let joined = members(side.sorted())
-      return joined.count <= 24 && side.count <= 5 ? joined : nil
+      return joined.count <= letters && side.count <= 5 ? joined : nil
     }
     if sides.count == 2, let first = lists[0], lists[1] == nil, sides[1].count > 1, !leavesOutNodes(sides) {
       return "{\(first)} | {the other \(Self.word(sides[1].count))}"
@@ -356,9 +358,9 @@ package struct Wording {
   /// A number that stands without its noun: "none", "one", "two".
   package static func word(ofThem number: Int) -> String { number == 0 ? "none" : word(number) }
 
-  package static func join(_ items: [String]) -> String {
+  package static func join(_ items: [String], _ conjunction: String = "and") -> String {
     guard let last = items.last else { return "" }
-    return items.count == 1 ? last : items.dropLast().joined(separator: ", ") + " and " + last
+    return items.count == 1 ? last : items.dropLast().joined(separator: ", ") + " \(conjunction) " + last
   }
 
   /// "20 seconds" where the span is that even, otherwise "3.21 s".

@@ -277,9 +277,7 @@ enum NaiveMeasures {
     "false-suspicions": { run in
       guard !["attested-gossip", "store"].contains(run.header["system"].text) else { return nil }
       return run.events("detect").count { suspicion in
-        !run.events(on: suspicion.text("suspect") ?? "").contains {
-          ["crash", "stop", "pause"].contains($0.kind) && $0.time <= suspicion.time
-        }
+        [suspicion.time - 1, suspicion.time].allSatisfy { run.isUp(suspicion.text("suspect") ?? "", at: $0) }
       }
     },
     "false-deaths": { run in

@@ -23,7 +23,9 @@ extension NaiveRun {
       }
       let appends = own.filter { events[$0].kind == "append" }
       let firstCommit = own.first { events[$0].kind == "commit" && $0 > appends.first ?? .max }
-      let patience = max(50_000, firstCommit.map { 2 * (events[$0].time - events[appends[0]].time) } ?? 0)
+      let before = events[..<first].last { $0.kind == "state" && $0.node == lead.node && $0.text("group") == nil }
+      let candidacy = before.map { $0.text("role") == "candidate" ? lead.time - $0.time : 0 } ?? 0
+      let patience = max(50_000, 2 * (firstCommit.map { events[$0].time - events[appends[0]].time } ?? candidacy))
       let committed = commit.flatMap { events[$0].number("index") } ?? 0
       let hasRest = appends.contains { $0 < commit ?? 0 && events[$0].number("index") ?? 0 > committed }
       var since = hasRest ? commit : appends.first { $0 > commit ?? 0 }

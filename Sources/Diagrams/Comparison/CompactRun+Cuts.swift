@@ -35,7 +35,10 @@ extension CompactRun {
   /// "Cut in seed 1: {A, B} | {C}.": what a bar does not show. Empty unless there is just one, of which the `subtitle` does not say it.
   func wordsOnCut(below subtitle: String) -> String {
     guard let story, case let cuts = story.cutsInWindow, cuts.count == 1 else { return "" }
-    let sides = GroupsTelling(row.facts.withShortNames()).label(of: cuts[0])
+    let telling = GroupsTelling(row.facts.withShortNames())
+    let brief = telling.label(of: cuts[0])
+    // Where both sides are only counted, nothing else tells who is on which.
+    let sides = brief.ranges(of: " nodes}").count > 1 ? telling.label(of: cuts[0], letters: 80) : brief
     return subtitle.contains(sides) ? "" : "Cut in \(row.label): \(sides)."
   }
 

@@ -17,7 +17,9 @@ struct TrafficBars {
   /// that a gist spares.
   private var binned = 0
   private var folded = 0
-  private var spared = (all: 0, byChance: 0, atCuts: 0, offLanes: 0, inOutages: 0)
+  /// Of those in bars, the ones that are sent before a window, where the bars have more than its subtitle counts.
+  private var earlier = 0
+  private var spared = (all: 0, byChance: 0, atCuts: 0, offLanes: 0, inOutages: 0, held: 0)
   /// Whether any is known to be lost.
   private var hasLosses = false
   /// The largest counts.
@@ -73,12 +75,14 @@ struct TrafficBars {
       guard !isSpared, isCovered?(node, arrow.end) != true, let row = rows[Int(node.index)] else {
         spared.all += once
         if rows[Int(node.index)] == nil { spared.offLanes += once }
+        if isHeld { spared.held += once }
         if isByChance { spared.byChance += once }
         if arrow.fate == .lost(.partition), arrow.messageClass == .ask { spared.atCuts += once }
         if isInOutage, !story.isChronicle { spared.inOutages += once }
         continue
       }
       binned += once
+      if arrow.start < story.facts.begin { earlier += once }
       guard arrow.end <= story.to else { continue }
       switch arrow.fate {
       case .received, .unsent: lanes[row].received[bar] += 1
@@ -96,6 +100,7 @@ struct TrafficBars {
       binned += 1
       lanes[row].received[bar] += 1
     }
+    if binned <= story.facts.messages.sent { earlier = 0 }
     most = (lanes.flatMap(\.received).max() ?? 0, lanes.flatMap(\.lost).max() ?? 0)
     let limits = sparesReplies ? Self.limits.gist : Self.limits.usual
     let isLow = !sparesReplies && (order.count > Self.fewLanes || isSparse && order.count > 5)
@@ -183,9 +188,14 @@ struct TrafficBars {
   var isEmpty: Bool { most == (0, 0) }
 
   func legend(_ theme: Theme) -> [Page.LegendEntry] {
-    if isEmpty { return [] }
+    if isEmpty {
+      return binned == 0
+        ? []
+        : [.note("on their way at the end: \(binned.formattedWithSeparators) \(binned == 1 ? "message" : "messages")")]
+    }
     let (all, tallest) = (binned.formattedWithSeparators, most.received.formattedWithSeparators)
-    let received = "\(all) messages in bars: received per \(bins.length) (tallest = \(tallest))"
+    let before = earlier == 0 ? "" : ", \(earlier.formattedWithSeparators) of them sent earlier"
+    let received = "\(all) messages in bars\(before): received per \(bins.length) (tallest = \(tallest))"
     let fate = !hasLosses ? "no receipt seen" : spared.byChance > 0 ? "stopped by a cut" : "lost"
     if areTicks {
       return [.ticks("\(all) messages, a tick each: received", Self.color(theme), isRising: true)]
@@ -208,6 +218,7 @@ struct TrafficBars {
       switch spared.all {
       case 1: "message"
       case spared.offLanes: "to or from nodes without a lane"
+      case spared.held: "that still wait at the end"
       case spared.inOutages: "to nodes that are down"
       default: "replies and others"
       }

@@ -8,11 +8,11 @@ extension MeasureCatalog {
     .counting("rival-leaders", "nodes that lead at the end beside the first, and are not paused") { facts in
       facts.hasGroups ? nil : facts.overlaps.last.map { $0.stretch.isOpen ? $0.leaders.count - 1 : 0 } ?? 0
     }.about(.leaders),
-    .counting("false-suspicions", "times that a node suspects another one which has not been down or paused") { facts in
+    .counting("false-suspicions", "times that a node suspects another one which is neither down nor paused") { facts in
       guard !facts.isImported, !facts.dialect.capabilities.has(.accusation) else { return nil }
       return facts.detections.count { suspicion in
         suspicion.at >= facts.zero
-          && !facts.outages.contains { $0.node == suspicion.suspect && $0.stretch.from <= suspicion.at }
+          && !facts.outages.contains { $0.node == suspicion.suspect && $0.stretch.covers(suspicion.at) }
       }
     }.about(.suspicions),
     .timing("time-without-writes", "how long no write could commit, in all, whoever led") { facts in

@@ -50,7 +50,9 @@ extension Story {
       $0.stretch.holds(at: detection.at) && $0.separates(detection.suspect, from: detection.node)
     }
     if let pause = outages.first(where: { $0.stretch.holds(at: detection.at) }) {
-      return SuspectsTheRunning(detection: detection, end: step, pause: pause, cut: nil)
+      // A cut that outlasts the pause is why the suspicion lasts.
+      let isCause = cut.map { $0.stretch.to <= pause.stretch.to } ?? true
+      return isCause ? SuspectsTheRunning(detection: detection, end: step, pause: pause, cut: nil) : nil
     }
     // Only of what has run all the time: a window does not know of an outage that has ended before it.
     guard facts.begin == .zero, outages.isEmpty else { return nil }

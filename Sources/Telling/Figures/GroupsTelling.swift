@@ -11,8 +11,10 @@ package struct GroupsTelling {
   package func name(of group: LabelID) -> String { words.text(group, limit: 64) }
 
   /// "{A, C} | {B, D, E}", "nothing from A reaches B or C".
-  package func label(of cut: Cut) -> String {
-    guard cut.oneWay else { return words.sides(cut.sides) }
+  ///
+  /// - Parameter letters: how many the names of a side may have; else it is counted.
+  package func label(of cut: Cut, letters: Int = 24) -> String {
+    guard cut.oneWay else { return words.sides(cut.sides, letters: letters) }
     return
       "nothing from \(words.list(cut.sides.first ?? [], "or")) reaches \(words.list(Array(cut.sides.dropFirst().joined()), "or"))"
   }

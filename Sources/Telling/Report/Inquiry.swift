@@ -59,7 +59,8 @@ struct Inquiry {
     // The usual one tells of a single fault from which the cluster does not recover.
     if longest.stretch.isOpen, others.isEmpty, onset.laterFaults == 0 || answer is WaitsForMajority { return nil }
     guard others.isEmpty || others.count == 1 && onset.returning != nil && longest == interruptions.last else {
-      let handovers = interruptions.compactMap { $0.trigger.fallen.flatMap(handover(ending:)) }
+      let unprolonged = interruptions.filter { gap in !facts.faults.contains { gap.stretch.holds(at: $0.from) } }
+      let handovers = unprolonged.compactMap { $0.trigger.fallen.flatMap(handover(ending:)) }
       return TotalCost(
         interruptions: interruptions, restarts: story.restartsInTurn(),
         handovers: handovers.count == interruptions.count && !facts.isImported ? handovers : [],

@@ -24,7 +24,7 @@ struct NetworkCut: Remark {
     }
     if cut.oneWay, let few = smallerSide(words) {
       let (named, rest) = (
-        words.names(few).replacing(" and ", with: " or "), Wording.word(cut.sides.joined().count - few.count)
+        words.names(few, "or"), Wording.word(cut.sides.joined().count - few.count)
       )
       let ends = few == sources.sorted() ? (named, "the other \(rest)") : ("the other \(rest)", named)
       return say("", words.opening(of: cut, place), " Nothing from \(ends.0) reaches \(ends.1).\(consequence(words))")

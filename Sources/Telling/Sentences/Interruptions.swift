@@ -66,7 +66,7 @@ struct TotalCost: CostHeadline {
   let interruptions: [Interruption]
   /// Where they are all that is done to the cluster.
   let restarts: RestartsInTurn?
-  /// Where each of the interruptions begins with one; else none.
+  /// Where each of the interruptions begins with one, and no fault begins in it; else none.
   let handovers: [Handover]
   let outages: [Outage]
   let cuts: [Cut]
