@@ -275,7 +275,7 @@ enum NaiveMeasures {
       }.max()
     },
     "false-suspicions": { run in
-      guard !["attested-gossip", "store"].contains(run.header["system"].text) else { return nil }
+      guard run.header["system"].text != "attested-gossip" else { return nil }
       return run.events("detect").count { suspicion in
         [suspicion.time - 1, suspicion.time].allSatisfy { run.isUp(suspicion.text("suspect") ?? "", at: $0) }
       }

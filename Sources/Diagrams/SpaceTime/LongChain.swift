@@ -52,9 +52,7 @@ struct LongChain {
     let own =
       lines.flatMap { [$0.start, $0.end] } + timeouts.flatMap { [$0.setting.at, $0.expiry.at] } + steps.map(\.at)
     guard (2...CausalChains.crowd).contains(lines.count), let first = own.min(), let last = own.max(),
-      last - first > story.typicalLatency * CausalChains.reach, last <= story.to,
-      // What has waited for a paused node since before a window has no line in it.
-      lines.contains(where: { $0.landing >= story.from })
+      last - first > story.typicalLatency * CausalChains.reach, last <= story.to
     else { return nil }
     // One whose messages are not drawn would be a sign alone between two more bands.
     remarks = (hasAllRemarks ? story.told : []).filter { remark in

@@ -29,8 +29,7 @@ struct ZoomWindow: Hashable {
     guard moments.count >= 4 else { return nil }
     let surplus = overview.unfolded.surplusOfAllToAll
     let arrows = overview.arrows.filter { !surplus.contains($0.message) }
-    // What waits for a paused node has its line where it arrives, and is in the way nowhere else.
-    let (starts, ends) = (arrows.map(\.start), arrows.map(\.landing).sorted())
+    let (starts, ends) = (arrows.map(\.start), arrows.map(\.end).sorted())
     /// A stretch is of no use where its messages hide each other.
     func isLegible(_ window: ZoomWindow) -> Bool {
       starts.partitioningIndex { $0 > window.to } - ends.partitioningIndex { $0 >= window.from } <= mostMessages
@@ -42,11 +41,8 @@ struct ZoomWindow: Hashable {
       for share in [40, 25, 16, 10, 7, largestShare] as [Int64]
       where span / share >= 3 * story.typicalLatency.microseconds {
         guard let found = heaviest(moments, within: span / share, where: fits) else { continue }
-        let panel = overview.enlargement(of: found.window.framed(in: story))
-        if let panel, !story.facts.isImported, !panel.arrows.contains(where: { panel.part.contains($0.landing) }) {
-          continue
-        }
-        let score = Double(found.weight) * (1 - 0.9 / Double(share)) * max(panel?.clarity ?? 0, 0.3)
+        let clarity = overview.enlargement(of: found.window.framed(in: story))?.clarity ?? 0
+        let score = Double(found.weight) * (1 - 0.9 / Double(share)) * max(clarity, 0.3)
         if score > (best?.score ?? 0) * 1.25 { best = (score, found.window) }
       }
       return best?.window

@@ -246,7 +246,7 @@ public struct ComparedNumber: Sendable {
   public static var names: [String] { measures.map(\.name) }
 
   private static let grave = [
-    "violations", "terms-led-twice", "lost-writes", "stale-reads", "false-deaths", "false-suspicions", "detections",
+    "violations", "terms-led-twice", "lost-writes", "stale-reads", "false-deaths", "detections", "false-suspicions",
     "refused",
   ]
   private static let marked = [
