@@ -124,7 +124,6 @@ extension Overview {
     let lanes = order.filter { !passage.absent.contains($0) }
     let passage = passage.laid(on: lanes, in: self)
     let window = passage.windowWithAir(in: self, isHalf: width - start < options.width * 0.6)
-    // What has waited for a paused node since before it has no line in it.
     guard passage.arrows.contains(where: { $0.start <= window.to && window.from <= $0.landing }) else { return nil }
     return ZoomPanel(
       window, of: story.narrowed(to: lanes), only: passage.arrows, order: lanes, start: start, width: width,

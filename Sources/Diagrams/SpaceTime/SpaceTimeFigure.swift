@@ -90,7 +90,9 @@ enum SpaceTimeFigure {
     let most = story.isToldByCoins ? 10 * mostArrows : isInBursts || story.showsIncidents ? 2 * mostArrows : 0
     if arrows.count <= most, overview.options.enlargements, ZoomWindow.ofChains(in: overview) != nil { return true }
     // A gist has ticks for them, which need less room than lines.
-    if story.showsGist, arrows.count <= 4 * mostArrows, story.facts.elections.count <= 10, overview.options.enlargements
+    if story.showsGist, arrows.count <= 4 * mostArrows, story.facts.elections.count <= 10,
+      overview.options.enlargements,
+      story.facts.hasRoles || !isThicket(overview)
     {
       let rounds =
         Double(arrows.count { $0.messageClass == .append && !(story.showsIncidents && $0.isDoomed) })
@@ -102,6 +104,12 @@ enum SpaceTimeFigure {
     }
     return Double(period.microseconds) * overview.time.scale >= 14
       && arrows.count { $0.messageClass != .ok || !$0.isRoutine } <= mostArrows
+  }
+
+  /// Whether its key messages are too many to be lines, and no enlargement stands for them.
+  private static func isThicket(_ overview: Overview) -> Bool {
+    let gist = Gist(of: overview.story)
+    return gist.arrows.count > mostArrows && EnlargedGist(gist, in: overview) == nil
   }
 
   // MARK: Shared parts

@@ -204,8 +204,9 @@ extension ZoomWindow {
     let others = Set(instants).filter { story.from < $0 && $0 < story.to }.map {
       Gist.Exchange(arrows: [], from: $0, to: $0)
     }
-    let exchanges =
-      story.caption.isAboutIncidents ? gist.exchanges.compactMap(story.withoutHarmlessLosses) : gist.exchanges
+    // What has waited for a paused node since before a window has no line in it.
+    let seen = gist.exchanges.filter { $0.arrows.contains { $0.landing >= story.from } }
+    let exchanges = story.caption.isAboutIncidents ? seen.compactMap(story.withoutHarmlessLosses) : seen
     return (others + exchanges).enumerated()
       .sorted { ($0.element.from, $0.offset) < ($1.element.from, $1.offset) }.map(\.element)
   }
