@@ -83,10 +83,10 @@ public struct Callout: Hashable, Sendable {
       }
     roughKinds =
       switch draft.sentence {
-      case is GoesDown, is GoesAndComesBack: [.crash, .stop, .pause]
+      case is GoesDown, is GoDownTogether, is GoesAndComesBack: [.crash, .stop, .pause]
       case is NetworkCut, is LeaderCut: [.partition]
       case is Healed, is HealTogether: [.heal]
-      case is WakesOutlived, is ComesBack: [.resume, .restart]
+      case is WakesOutlived, is ComesBack, is ComeBackTogether: [.resume, .restart]
       case is IsElected, is Stands: [.state]
       default: []
       }

@@ -148,7 +148,8 @@ private struct ChainPicture {
   }
 
   private func drawRowNames(_ count: Int, from top: Double, on canvas: inout Canvas) {
-    let names = ["kept"] + (count > 1 ? ["forks"] : [])
+    // While a fork is open, nobody knows which branch will be kept.
+    let names = [tree.blocks.contains { $0.fate == .open } ? "most" : "kept"] + (count > 1 ? ["forks"] : [])
     for (row, name) in names.enumerated() {
       canvas.text(
         name, size: Metrics.labelSize, color: canvas.theme.muted,

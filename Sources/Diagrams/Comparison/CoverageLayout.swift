@@ -28,8 +28,10 @@ struct CoverageLayout {
 
     var isWhole: Bool { reached == nodes }
 
-    init?(_ row: ComparisonData.Row) {
-      guard let spread = row.facts.spreads.first else { return nil }
+    /// - Parameter item: the name of one of several; the first where the run has none of that name.
+    init?(_ row: ComparisonData.Row, item: String?) {
+      let named = row.facts.spreads.first { row.facts.text($0.what) == item }
+      guard let spread = named ?? row.facts.spreads.first else { return nil }
       let run = row.run
       nodes = run.timeline.nodes.count
       label = row.label
@@ -48,11 +50,24 @@ struct CoverageLayout {
 
     /// One for each row.
     static func all(of data: ComparisonData, figure: String) throws(DiagramError) -> [Curve] {
-      let curves = data.rows.compactMap(Curve.init)
+      let item = item(of: data)
+      let curves = data.rows.compactMap { Curve($0, item: item) }
       guard curves.count == data.rows.count else {
         throw .nothingToShow(figure: figure, reason: "not every run has news that nodes learn of")
       }
       return curves
+    }
+
+    /// Where runs have several items: of those that all have, the one that has most trouble in any run.
+    static func item(of data: ComparisonData) -> String? {
+      let runs = data.rows.map(\.facts)
+      let chiefs = runs.filter(\.hasSeveralItems).compactMap { run in
+        run.chiefSpread.map { (name: run.text($0.what), missed: run.unreached(by: $0).count) }
+      }
+      return chiefs.filter { chief in
+        runs.allSatisfy { run in run.spreads.contains { run.text($0.what) == chief.name } }
+      }
+      .max { $0.missed < $1.missed }?.name
     }
 
     /// When it stops to rise.
@@ -73,8 +88,10 @@ struct CoverageLayout {
   mutating func scene() -> Scene {
     let page = sheet.page
     var y = page.drawHeader(sheet.data.title, sheet.data.subtitle, on: &canvas)
+    let item = Curve.item(of: sheet.data).map { " “\(Wording.tame($0, limit: 24))”" } ?? ""
     canvas.text(
-      "nodes that know", size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink, at: Point(page.left, y),
+      "nodes that know" + item, size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink,
+      at: Point(page.left, y),
       Tag(.label))
     let axis = axis(page)
     let names = names(axis)
@@ -123,9 +140,11 @@ struct CoverageLayout {
         return curve.isStillRising
           ? "\(curve.label) has yet to reach \(some) when its run ends" : "\(curve.label) leaves \(some) without it"
       }
+    let reach = Elapsed(microseconds: Self.reach(of: curves, sheet.options))
+    let isSeen = rowOfCuts.map { row in row.facts.cuts.contains { $0.stretch.from - row.run.zero < reach } } ?? false
     let cuts =
       rowOfCuts != nil
-      ? "Hatched above the curves: the network is cut. "
+      ? (isSeen ? "Hatched above the curves: the network is cut. " : "")
       : sheet.data.rows.contains { !$0.facts.cuts.isEmpty }
         ? "Not drawn: cuts of the network, which differ between runs. " : ""
     let tears = sheet.data.wordsOnSkips.map { "Skipped: \($0). " }.joined()

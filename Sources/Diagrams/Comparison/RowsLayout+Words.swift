@@ -111,7 +111,11 @@ extension RowsLayout {
       let wordings = episodes.isSplit(election) ? ["split vote", "split"] : ["no majority", "failed"]
       return wordings.first { x + width($0) <= end }.map { ($0, x) }
     }
-    let unwon = elections.count { $0.outcome == .split || $0.outcome == .failed }
+    // Also those in which a node behind a cut has stood earlier, as the number of the one that is won counts them.
+    let unwon = run.row.facts.elections.count { election in
+      [.split, .failed].contains(election.outcome)
+        && election.candidacies.contains { story.contains($0.start) && !time.isTornOut($0.start) }
+    }
     let all = "\(Wording.count(unwon, "election", digits: true)) without a winner\(axis.cuts(run.row) ? " so far" : "")"
     for (text, x) in each.count == failed.count ? each : [(all, min(first, axis.end - width(all)))] {
       canvas.text(

@@ -55,13 +55,25 @@ extension DrawnRun {
       let before =
         index == 0
         ? change.learners.filter { !change.joinedAsLearners.contains($0) } : facts.memberships[index - 1].learners
-      return change.learners.filter { !before.contains($0) }.map { node in
+      return change.learners.filter { !before.contains($0) }.compactMap { node in
+        let start = endOfOwnVote(of: node, from: change.at)
         let end = facts.memberships[index...].first { !$0.learners.contains(node) }?.at ?? facts.end
-        return Stage(
-          of: node, from: change.at, to: end, .probing,
-          ["learner: no \(dialect.words[.vote].one)", "learner"])
+        let words = ["learner: no \(dialect.words[.vote].one)", "learner"]
+        return start < end ? Stage(of: node, from: start, to: end, .probing, words) : nil
       }
     }
+  }
+
+  /// The first instant from `start` on at which a simulated node has no vote by its own log: behind a cut it may not know. O(events).
+  private func endOfOwnVote(of node: NodeID, from start: Instant) -> Instant {
+    var votes = false
+    for (index, event) in timeline.events.enumerated() where !facts.isImported && event.kind == .membership {
+      guard event.node == node else { continue }
+      if event.time > start, !votes { break }
+      votes = timeline.membership(ofEvent: index).halves.joined().contains(node)
+      if event.time > start, !votes { return event.time }
+    }
+    return votes ? .never : start
   }
 
   /// Of the read that the headline is about, or else that which shares least with its write: the nodes whose answers that write has counted,

@@ -38,9 +38,11 @@ struct GistStrip {
     }
     let others = wanted.filter { !losses.contains($0) }
     let hidden = Set(others.filter(overview.isAmongFirstPills).map(\.departure))
+    // Upright, the rounds for steady clients would be a curtain before all that happens: they are ticks.
+    let isCurtain = plain.story.facts.hasSteadyClients && plain.slant < Self.leastSlantOfPair
     let key =
       zooms.isEmpty
-      ? others.filter { isSteep ? !($0.isRoutine && hidden.contains($0.departure)) : fewer.contains($0) }
+      ? others.filter { isSteep ? !($0.isRoutine && (isCurtain || hidden.contains($0.departure))) : fewer.contains($0) }
       : Self.withoutBlots(others, in: overview)
     // Where no wall stands, a node that misses its leader has crosses in place of its ticks.
     losses += (zooms.isEmpty ? [] : between).filter { [overview] in

@@ -78,8 +78,10 @@ enum Legend {
     if panels.first?.story.hasFlappingLinks == true,
       canvas.items.contains(where: { $0.tag.kind == .lane && $0.tag.style == "candidate" })
     {
+      let asksFirst = panels.first?.story.facts.preCandidacies.isEmpty == false
+      let who = asksFirst ? "\(word(.candidate)) or \(word(.preCandidate))" : word(.candidate)
       entries.append(
-        Page.LegendEntry(words: "\(word(.candidate)), briefly", swatchWidth: 5) { canvas, point in
+        Page.LegendEntry(words: "\(who), briefly", swatchWidth: 5) { canvas, point in
           canvas.stroke(.line(point, point + Point(5, 0)), theme.ask, width: 3, Tag(.legend), in: .mark)
         })
     }

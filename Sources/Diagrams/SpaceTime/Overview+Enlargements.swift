@@ -78,9 +78,9 @@ extension Overview {
   /// The nodes that are down or paused from before an enlargement to its end, and have no line in it: the overview shows them.
   private func deadLanes(of zoom: ZoomPanel) -> [NodeID] {
     let ends = Set(zoom.arrows.flatMap { [$0.source, $0.target] })
-    guard options.nodes.isEmpty, ends.count > 2, story.facts.transaction == nil, story.facts.cuts.isEmpty else {
-      return []
-    }
+    guard options.nodes.isEmpty, ends.count > 2, story.facts.transaction == nil,
+      !story.facts.cuts.contains(where: { $0.stretch.from <= zoom.part.to && zoom.part.from <= $0.stretch.to })
+    else { return [] }
     return zoom.frame.order.filter { node in
       !ends.contains(node)
         && Lane(node, in: zoom.part).stretches.allSatisfy { $0.condition.isDown || $0.condition == .paused }

@@ -77,6 +77,11 @@ extension Panel {
     }
   }
 
+  /// The messages that are overdue and never taken, since their target stays paused or a rule holds them up. A bar ends their lines.
+  var leftWaiting: [ArrowLayout] {
+    arrows.filter { $0.arrow.fate == .onItsWay && $0.arrow.end <= story.to && $0.pieces.last?.length ?? 0 > 4 }
+  }
+
   /// Beside the ribbon of a story's leader, the lease under which it answers the read that the headline is about.
   var leaseBand: (rect: Rect, length: Elapsed)? {
     guard axes.orientation == .down, let (node, lease) = story.leaseOfHeadline, axes.lanes.contains(node) else {
@@ -104,6 +109,11 @@ extension Panel {
     for band in queueBands {
       canvas.fill(.rect(band), Self.tintOfQueue(canvas.theme), Tag(.panel, style: "message waits"), in: .band)
     }
+    for layout in leftWaiting {
+      guard let line = layout.pieces.last else { continue }
+      let tag = Tag(.decoration, message: layout.arrow.message, style: "left waiting")
+      canvas.drawBar(ending: line, pen(for: layout, canvas.theme).color, tag)
+    }
     if let band = leaseBand?.rect {
       canvas.fill(.rect(band), canvas.theme.appendFill, Tag(.panel, style: "lease"), in: .ground)
     }
@@ -116,6 +126,12 @@ extension Panel {
 }
 
 extension Canvas {
+  fileprivate mutating func drawBar(ending line: Segment, _ color: Color, _ tag: Tag) {
+    let way = (line.end - line.start) * (3.5 / line.length)
+    let half = Point(-way.y, way.x)
+    stroke(.line(line.end - half, line.end + half), color, width: 1.6, tag, in: .mark)
+  }
+
   /// Its tint alone is hardly seen beside the line of its lane, and not at all on the ground of an enlargement in print.
   fileprivate mutating func drawEdges(ofWait band: Rect, _ way: FigureOptions.Orientation, _ tag: Tag) {
     for side in band.sides(along: way) { stroke(side, theme.ask, width: 0.6, tag, in: .band) }
@@ -156,6 +172,15 @@ extension Legend {
       let hasOnlyDisks = settings.contains("disk") && !settings.contains("service")
       let words = hasOnlyDisks ? "a message waits for the disk" : "a message is there, and not yet dealt with"
       entries.append(bandEntry(words, Panel.tintOfQueue(theme), along: panel.axes, theme))
+    }
+    if let panel = panels.first(where: { !$0.leftWaiting.isEmpty }) {
+      let color = panel.pen(for: panel.leftWaiting[0], theme).color
+      entries.append(
+        Page.LegendEntry(words: "not received by the end", swatchWidth: 22) { canvas, point in
+          let line = Segment(point + Point(0, 3), point + Point(20, -3))
+          canvas.stroke(.line(line.start, line.end), color, width: 1.3, Tag(.legend), in: .mark)
+          canvas.drawBar(ending: line, color, Tag(.legend))
+        })
     }
     if let early = panels.first?.earlyArrivals.count, early > 0 {
       entries.append(.note("without a line: \(Wording.count(early, "message", digits: true)) that came earlier"))

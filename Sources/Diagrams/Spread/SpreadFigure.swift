@@ -283,7 +283,9 @@ struct SpreadPage {
       parts.append("who told whom, since the tree is too deep for the page")
     }
     if data.facts.replication != nil { parts.append("messages that bring no replica a new value") }
-    if data.asks > 0 { parts.append("\(Wording.count(data.asks, "request", digits: true)) for news") }
+    // Nodes that keep an overlay ask for neighbours too.
+    let purpose = data.timeline.messages.contains { $0.messageClass == .other } ? "" : " for news"
+    if data.asks > 0 { parts.append(Wording.count(data.asks, "request", digits: true) + purpose) }
     if data.facts.dialect.capabilities.has(.rumors), !data.isPart {
       let classes = data.timeline.messages.lazy.map(\.messageClass)
       let answers = classes.count { $0 == .ok || $0 == .no }

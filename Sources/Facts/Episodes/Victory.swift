@@ -98,9 +98,12 @@ extension Episodes {
         if cause == .down, election.isWon { return nil }
         // Of several answers of one voter, one that arrives is enough.
         var heard = Set(candidacy.votes.filter { $0.isGrant && $0.received != nil }.map(\.voter))
-        let votes = candidacy.votes.filter {
+        let lost = candidacy.votes.filter {
           $0.isGrant && $0.received == nil && $0.lost == cause && $0.sent != nil && heard.insert($0.voter).inserted
         }
+        // One that is given when the candidacy is over is not told with those that it has lacked.
+        let inTime = lost.filter { $0.sent ?? .never <= candidacy.end ?? .never }
+        let votes = inTime.isEmpty ? lost : inTime
         guard let sent = votes.first?.sent else { return nil }
         let voters = votes.map(\.voter)
         // What is withheld never leaves.

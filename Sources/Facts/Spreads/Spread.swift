@@ -109,7 +109,7 @@ extension Elapsed {
 
 extension RunFacts {
   /// Whether several items of news are each meant for all: those of a liar are versions of one, and a store has keys.
-  var hasSeveralItems: Bool { spreads.count > 1 && liars.isEmpty && replication == nil }
+  package var hasSeveralItems: Bool { spreads.count > 1 && liars.isEmpty && replication == nil }
 
   /// The item to show when none is asked for. Of several that have left their sources, the one that reaches the fewest nodes, or else takes the longest.
   /// A lie that gets farther than the truth is still a version of it, and one that misleads anybody is the gravest trouble.

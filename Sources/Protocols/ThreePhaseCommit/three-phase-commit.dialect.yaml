@@ -24,6 +24,7 @@ machine:
       enters:
         - {event: send, type: ack, from: uncertain, cause: all have voted yes}
         - {event: send, type: preCommit, from: uncertain, cause: all have voted yes}
+        - {event: receive, type: state, value: precommitted, from: uncertain, cause: all have voted yes}
     - {state: committed, look: done, enters: [{event: decide, value: commit, cause: commits}]}
     - {state: aborted, look: failed, enters: [{event: decide, cause: aborts}]}
   ways:

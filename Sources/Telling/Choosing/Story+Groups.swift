@@ -39,7 +39,9 @@ extension Story {
       $0.stretch.from < worst.at + worst.longest && worst.at < $0.stretch.to
     }
     let count = Set(around.map(\.group)).count
-    if worst.others > 0, worst.stalls.count > 1, facts.faults.count > 1, count >= worst.stalls.count + worst.others,
+    let isOutdone = count > worst.stalls.count && around.contains { $0.stretch.length > worst.longest }
+    if worst.others > 0 || isOutdone, worst.stalls.count > 1, facts.faults.count > 1,
+      count >= worst.stalls.count + worst.others,
       count <= worst.groups,
       around.allSatisfy({ !$0.stretch.isOpen && !$0.stretch.isEarlier })
     {

@@ -13,11 +13,13 @@ extension Story {
       }
     }
     // Where more terms came to nothing for other reasons, those are the lesson.
-    let others = facts.elections.count { election in
+    let others = facts.elections.filter { election in
       [.split, .failed].contains(election.outcome) && !repeated.contains { $0.election.term == election.term }
         && !extra.contains { $0.term == election.term }
     }
-    return repeated.isEmpty || others > extra.count || facts.leaderships.isEmpty
+    // A vote that is lost in one of those would seem to be missing from the count.
+    let hasMoreLosses = others.flatMap(episodes.lostGrants).contains { $0.cause == .loss }
+    return repeated.isEmpty || others.count > extra.count || hasMoreLosses || facts.leaderships.isEmpty
       ? nil : LostVotesDecide(losses: repeated, extra: extra)
   }
 

@@ -27,6 +27,51 @@ extension Story {
     }
   }
 
+  /// The same remarks, with one on all nodes that fall at one instant and one on all that come back at one, be they among the first few
+  /// outages or not: a remark on two of three would seem to be on all. What has more to say, as of a leader, stays apart.
+  func withFaultsOfOneInstantToldOnce(_ drafts: [Draft]) -> [Draft] {
+    guard !facts.isImported else { return drafts }
+    let shown = facts.outages.filter { isShown($0.node) }
+    return joining(
+      joining(drafts, among: shown.filter { isPlain($0) }, fall: true), among: shown.filter(endsPlainly), fall: false)
+  }
+
+  /// - Parameter fall: whether the beginnings of the outages are told together, or their ends.
+  private func joining(_ drafts: [Draft], among outages: [Outage], fall: Bool) -> [Draft] {
+    func outage(of draft: Draft) -> Outage? {
+      let fallen = (draft.sentence as? GoesDown).flatMap { $0.hasLeft ? nil : $0.outage }
+      return (fall ? fallen : (draft.sentence as? ComesBack)?.outage).flatMap { outages.contains($0) ? $0 : nil }
+    }
+    var joined: [Outage] = []
+    return drafts.compactMap { draft in
+      guard let own = outage(of: draft) else { return draft }
+      guard !joined.contains(own) else { return nil }
+      let all = outages.filter { $0.kind == own.kind && (fall ? $0.stretch.from : $0.stretch.to) == draft.at }
+      // Of some nodes another remark may tell this, and more.
+      let plain = all.filter { other in
+        drafts.contains { outage(of: $0) == other } || !drafts.contains { $0.at == draft.at && $0.node == other.node }
+      }
+      guard plain.count > 1 else { return draft }
+      joined += plain
+      let likes = drafts.filter { outage(of: $0).map(plain.contains) == true }
+      var draft = draft
+      draft.sentence = fall ? GoDownTogether(outages: plain) : ComeBackTogether(outages: plain)
+      (draft.weight, draft.backsHeadline) = (likes.map(\.weight).max() ?? 0, likes.contains(where: \.backsHeadline))
+      return draft
+    }
+  }
+
+  /// Whether there is no more to say of its beginning than that the node falls.
+  private func isPlain(_ outage: Outage) -> Bool {
+    !outage.stretch.isEarlier && !outage.isFromStart && outage.ledTerm == nil && facts.fullDisk(behind: outage) == nil
+  }
+
+  /// Whether its node comes back, and no more is to be said. A pause that a crash ends is not woken from.
+  private func endsPlainly(_ outage: Outage) -> Bool {
+    !outage.stretch.isOpen && remark(onReturnFrom: outage) is ComesBack
+      && !facts.outages.contains { $0.node == outage.node && $0.stretch.from == outage.stretch.to }
+  }
+
   private func isLike(_ one: any Remark, _ other: any Remark) -> Bool {
     switch (one, other) {
     case (let one as GoesDown, let other as GoesDown):

@@ -51,8 +51,9 @@ extension Story {
     }
     if let pause = outages.first(where: { $0.stretch.holds(at: detection.at) }) {
       // A cut that outlasts the pause is why the suspicion lasts.
-      let isCause = cut.map { $0.stretch.to <= pause.stretch.to } ?? true
-      return isCause ? SuspectsTheRunning(detection: detection, end: step, pause: pause, cut: nil) : nil
+      let longer = cut.flatMap { $0.stretch.to > pause.stretch.to ? $0 : nil }
+      guard longer == nil || facts.begin == .zero else { return nil }
+      return SuspectsTheRunning(detection: detection, end: step, pause: longer == nil ? pause : nil, cut: longer)
     }
     // Only of what has run all the time: a window does not know of an outage that has ended before it.
     guard facts.begin == .zero, outages.isEmpty else { return nil }

@@ -49,7 +49,8 @@ struct Story {
       if draft.sentence is LongestVacancy, (headline as? TimeWithoutWrites)?.standstills.count == 2 { return 0 }
       return needsExplaining && draft.at > .zero && setsScene(draft, for: headline) ? 0 : 1
     }
-    let ranked = (all.count > Self.remarkCount || picks ? backing(headline, among: all) : all).enumerated().sorted {
+    let marked = all.count > Self.remarkCount || picks ? backing(headline, among: all) : all
+    let ranked = withFaultsOfOneInstantToldOnce(marked).enumerated().sorted {
       (rank($1.element), $1.element.weight, $0.offset) < (rank($0.element), $0.element.weight, $1.offset)
     }
     // Two cuts that heal at once end in one story.
@@ -172,12 +173,12 @@ struct Story {
   /// about the command that a new leader has finished.
   func isAftermath(_ remark: Draft, of headline: any Sentence) -> Bool {
     if headline is LeaderFalls, facts.leaderships.count > 1, let last = facts.leaderships.last {
-      return remark.at > last.stretch.from && remark.sentence is ComesBack
+      return remark.at > last.stretch.from && remark.tellsReturn
     }
     guard headline is AnotherFinishes, let finished = episodes.inheritedCommands().last?.command.commitment.at else {
       return false
     }
-    return remark.at > finished && (remark.sentence is CommandCommitted || remark.sentence is ComesBack)
+    return remark.at > finished && (remark.sentence is CommandCommitted || remark.tellsReturn)
   }
 
   /// Every teller contributes.
@@ -214,11 +215,11 @@ struct Story {
 
   /// How many more outages there are depends on which of them are told.
   private func withRest(_ drafts: [Draft]) -> [Draft] {
-    let told = Set(drafts.compactMap(\.outage))
-    return drafts.map { draft in
+    let told = Set(drafts.compactMap(\.outage) + drafts.flatMap { ($0.sentence as? GoDownTogether)?.outages ?? [] })
+    return drafts.compactMap { draft in
       guard draft.sentence is MoreOutages else { return draft }
       let rest = facts.outages.filter { !$0.stretch.isEarlier && !told.contains($0) }
-      return Draft(MoreOutages(outages: rest), at: rest.first?.stretch.from ?? draft.at, draft.weight)
+      return rest.first.map { Draft(MoreOutages(outages: rest), at: $0.stretch.from, draft.weight) }
     }
   }
 }
@@ -239,6 +240,9 @@ struct Draft {
   var outage: Outage? {
     (((sentence as? TakesMajority)?.fault ?? (sentence as? DoesNoHarm)?.fault ?? sentence) as? GoesDown)?.outage
   }
+
+  /// Whether it tells that nodes are back, and no more.
+  var tellsReturn: Bool { sentence is ComesBack || sentence is ComeBackTogether }
 
   /// The pause whose end it tells.
   var waking: Outage? {

@@ -82,6 +82,10 @@ public struct ComparedNumber: Sendable {
     let vacant = ComparedNumber(MeasureCatalog.withoutLeader, facts, labels).digits
     let reachAll = facts.map { run in run.spreads.first.map { run.nodesDownAtEnd.isSuperset(of: run.unreached(by: $0)) }
     }
+    // A run that stops when all know goes on to its end for the sake of a node that is down.
+    let tellsTheDead = zip(facts, reachAll).contains { run, hasAll in
+      hasAll == true && !run.header.isQuiet && run.spreads[0].nodes.count < run.nodes.count
+    }
     let unfair = areOfOneSystem ? [] : unfairTimes(facts, of: whole)
     let haveVotes = facts.allSatisfy(\.dialect.capabilities.hasVotes)
     for measure in measures where !unfair.contains(measure.name) {
@@ -92,6 +96,7 @@ public struct ComparedNumber: Sendable {
         continue
       }
       if !areOfOneLength || !areOfOneOrigin, growing.contains(measure.name) { continue }
+      if !areOfOneLength, tellsTheDead, ["updates-sent", "waste"].contains(measure.name) { continue }
       if !areOfOneSystem || facts.contains(where: { $0.zero > .zero }), measure.name == "max-term" { continue }
       // How many nodes something reached says nothing where there are more of them.
       if !isOfOneSize, ["coverage", "nodes-that-decide"].contains(measure.name) { continue }

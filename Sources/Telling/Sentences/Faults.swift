@@ -244,6 +244,20 @@ struct ComesBack: Remark {
   }
 }
 
+/// "B, C and D are back after 4 s", "B and C wake", where they have been out for different times.
+struct ComeBackTogether: Remark {
+  /// All pauses or none, in the order of their ends.
+  let outages: [Outage]
+
+  func told(in words: Wording) -> Prose {
+    let areLogged = outages.allSatisfy { $0.provenance == .logged }
+    let verb = outages[0].kind == .pause ? "wake" : areLogged ? "are back" : "are heard again"
+    let areAlike = outages.allSatisfy { $0.stretch == outages[0].stretch }
+    let length = areAlike ? " after \(Wording.length(of: outages[0].stretch))" : ""
+    return say("", "\(words.opening(outages.map(\.node).sorted())) \(verb)", "\(length).")
+  }
+}
+
 /// "A wakes as leader of t1, but B leads t2 by now."
 struct WakesOutlived: Remark {
   let outage: Outage

@@ -262,17 +262,6 @@ struct GoesAndComesBack: Remark {
   }
 }
 
-/// "B, C and D are back."
-struct ComeBackTogether: Remark {
-  /// Crashes or stops, in the order of their ends.
-  let outages: [Outage]
-
-  func told(in words: Wording) -> Prose {
-    let state = outages.allSatisfy { $0.provenance == .logged } ? "back" : "heard again"
-    return say("", "\(words.opening(outages.map(\.node).sorted())) are \(state)", ".")
-  }
-}
-
 /// "The start-up takes 1.53 s, with two crashes and one cut. Then B leads t2."
 struct StartsAmidFaults: Remark {
   let vacancy: Vacancy

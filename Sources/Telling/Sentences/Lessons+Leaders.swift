@@ -90,19 +90,21 @@ struct RivalElected: Headline {
   func wordings(in words: Wording) -> [String] {
     let (one, other) = (words.name(old.node), words.name(new.node))
     let isLogged = cut.provenance == .logged
+    // Nodes on no side of the cut still reach it.
+    let parted = isLogged && cut.sides.joined().count < words.nodeCount ? "partly cut off" : "cut off"
     if old.stretch.to > new.stretch.from, !isLogged || cut.stretch.to >= new.stretch.from {
-      let cut = isLogged ? "cut off" : "apparently cut off"
+      let cut = isLogged ? parted : "apparently cut off"
       return [
         "\(one), \(cut), still believes it \(words.lead.one) while \(other) is elected",
-        "\(one) \(isLogged ? "is" : "appears") cut off; \(other) takes over",
+        "\(one) \(isLogged ? "is" : "appears") \(parted); \(other) takes over",
         "\(Wording.capitalised(words.leader.withArticle)), \(cut), \(words.lead.one) on while another is elected",
       ]
     }
     guard isLogged else { return ["\(one) appears cut off; \(other) takes over\(words.era("in", new.term))"] }
     let gap = Wording.length(cut.stretch.start, new.stretch.start)
     return [
-      "\(one) is cut off; \(gap) later \(other) \(words.lead.one)",
-      "The \(words.leader.one) is cut off; \(gap) later another \(words.lead.one)",
+      "\(one) is \(parted); \(gap) later \(other) \(words.lead.one)",
+      "The \(words.leader.one) is \(parted); \(gap) later another \(words.lead.one)",
     ]
   }
 }

@@ -93,7 +93,7 @@ struct SuspectsTheRunning: Headline {
       ]
     }
     let plain = "\(watcher) wrongly \(verb.one) \(suspect) \(length)"
-    return (cut == nil ? [] : ["Behind a cut, \(plain)"]) + [plain, "A node that runs is \(verb.done) \(length)"]
+    return (cut == nil ? [] : ["Behind a cut, \(plain)"]) + [plain, "A node is wrongly \(verb.done) \(length)"]
   }
 }
 

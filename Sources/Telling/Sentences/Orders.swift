@@ -34,14 +34,14 @@ struct ComesAfterLaterWrite: Remark {
   }
 }
 
-/// "“write 4” gets no answer and is given up. No read sees it: it needs no place in the order."
+/// "“write 4” is given up, its outcome unknown. No read sees it: it needs no place in the order."
 struct NeedsNoPlace: Remark {
   let unread: UnreadWrite
 
   func told(in words: Wording) -> Prose {
     say(
       "", words.quoted(unread.write),
-      " gets no answer and is given up. No read sees it: it needs no place in the order.")
+      " is given up, its outcome unknown. No read sees it: it needs no place in the order.")
   }
 }
 

@@ -235,8 +235,11 @@ struct CountedInQuorums: Remark {
         "Counted are nodes that had \(granted) or accepted, as far as the proposer had heard when it went on.")
     }
     if kinds.contains(.election), !words.dialect.capabilities.hasVotes {
+      // Where every node counts for itself, one may commit what its leader does not.
+      let others = words.dialect.capabilities.has(.slots) ? " Other nodes’ quorums have no rows." : ""
       return Prose(
-        "Counted are nodes that the \(leader) had heard when it began its \(words.era.one) or \(words.commit.done).")
+        "Counted are nodes that the \(leader) had heard when it began its \(words.era.one) or \(words.commit.done)."
+          + others)
     }
     if words.dialect.capabilities.settlesSingly {
       return Prose(

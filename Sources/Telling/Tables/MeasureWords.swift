@@ -120,7 +120,7 @@ struct MeasureWords: Sendable {
       "are at no time without service for more than", "are without service for up to",
       brief: "without service", less: "shortens the longest time without service",
       more: "lengthens the longest time without service", missing: "have no request after a fault"),
-    "unserved": count("unserved run", "unserved runs", deed: ("ends without service", "end without service")),
+    "unserved": count("unserved run", "unserved runs", deed: ("ends while clients wait", "end while clients wait")),
     "longest-stall": time(
       "have no group that stalls for more than", "have a group that stalls for", brief: "for the longest stall",
       less: "shortens the longest stall", more: "lengthens the longest stall"),
@@ -226,7 +226,7 @@ struct MeasureWords: Sendable {
     "downtime": "end in a downtime", "time-without-writes": "end unable to commit",
     "time-without-leader": "end without a leader",
     "longest-without-leader": "end in the longest time without a leader", "longest-stall": "end in the longest stall",
-    "longest-without-service": "end without service", "time-to-all": "end before all have heard",
+    "longest-without-service": "end while clients wait", "time-to-all": "end before all have heard",
     "time-to-answer": "leave a request undone",
   ].merging(ofReplicas.map { ($0, "end in the longest time with replicas apart") }) { $1 }
 
