@@ -58,8 +58,13 @@ struct CoverageLayout {
       return curves
     }
 
+    /// "nodes that know “m2”".
+    static func title(of data: ComparisonData) -> String {
+      "nodes that know" + (item(of: data).map { " “\(Wording.tame($0, limit: 24))”" } ?? "")
+    }
+
     /// Where runs have several items: of those that all have, the one that has most trouble in any run.
-    static func item(of data: ComparisonData) -> String? {
+    private static func item(of data: ComparisonData) -> String? {
       let runs = data.rows.map(\.facts)
       let chiefs = runs.filter(\.hasSeveralItems).compactMap { run in
         run.chiefSpread.map { (name: run.text($0.what), missed: run.unreached(by: $0).count) }
@@ -88,9 +93,8 @@ struct CoverageLayout {
   mutating func scene() -> Scene {
     let page = sheet.page
     var y = page.drawHeader(sheet.data.title, sheet.data.subtitle, on: &canvas)
-    let item = Curve.item(of: sheet.data).map { " “\(Wording.tame($0, limit: 24))”" } ?? ""
     canvas.text(
-      "nodes that know" + item, size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink,
+      Curve.title(of: sheet.data), size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink,
       at: Point(page.left, y),
       Tag(.label))
     let axis = axis(page)

@@ -14,9 +14,10 @@ struct StepCurve {
   /// One for each row. Those of keys have one scale; those of nodes reach the top when all know.
   static func all(_ subject: ComparisonFigure.Subject, of data: ComparisonData) throws(DiagramError) -> [StepCurve] {
     guard subject == .convergence else {
+      let what = CoverageLayout.Curve.title(of: data)
       return try CoverageLayout.Curve.all(of: data, figure: subject.rawValue).map { curve in
         StepCurve(
-          what: "nodes that know", steps: curve.steps.enumerated().map { ($1.at, $0 + 1) }, most: curve.nodes)
+          what: what, steps: curve.steps.enumerated().map { ($1.at, $0 + 1) }, most: curve.nodes)
       }
     }
     let stores = try data.stores(for: subject)

@@ -28,7 +28,7 @@ enum QuorumDisc: CaseIterable {
     if node == quorum.decider { return .coordinator }
     if quorum.access?.holders.contains(node) != false, words.isDown(node, for: quorum) { return .down }
     let isLate =
-      quorum.access?.holders.contains(node) ?? (quorum.late.contains(node) && !words.isOutOfReach(node, for: quorum))
+      quorum.access?.holders.contains(node) ?? (quorum.late.contains(node) && !words.isUnasked(node, for: quorum))
     return isLate ? .late : .outside
   }
 

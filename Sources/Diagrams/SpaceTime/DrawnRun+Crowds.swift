@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Telling
 import Timelines
@@ -40,7 +41,10 @@ extension DrawnRun {
   ///
   /// - Parameter air: what is left of the silence; without it, a tenth of all before it.
   func withoutSilentEnd(air: Elapsed? = nil) -> DrawnRun? {
-    let isSettled = facts.decisions.count == 1 && facts.decisions[0].nodes.count == facts.nodes.count
+    // A value that is chosen stays so, whoever has not heard of it; a node that is prepared goes on waiting.
+    let isSettled =
+      facts.decisions.count == 1
+      && (facts.decisions[0].nodes.count == facts.nodes.count || dialect.capabilities.has(.decree))
     let isOver = showsGist ? isSettled : !(facts.hasRoles && facts.leaderless.contains(where: \.isOpen))
     guard sparesCrowds, isOver, (4...12).contains(timeline.nodes.count), !arrows.isEmpty,
       arrows.allSatisfy({ $0.fate != .onItsWay }), !facts.cuts.contains(where: \.stretch.isOpen)

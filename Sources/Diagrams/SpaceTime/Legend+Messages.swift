@@ -13,7 +13,10 @@ extension Legend {
     return MessageClass.allCases.compactMap { kind in
       var drawn = layouts.filter { $0.arrow.messageClass == kind && !$0.arrow.isTelling && $0.arrow.lie == nil }
       // Other messages are dashed in an overview and solid in its enlargement: a label there does not speak for them.
-      if kind == .other, panels.count > 1, panels[0].story.showsGist {
+      // Nor may they be taken for the refusals that the legend names, which are dashed and grey as well.
+      let refusals = layouts.map(\.arrow).filter { $0.messageClass == .no }
+      let namesRefusals = !refusals.isEmpty && !refusals.contains { labelled.contains($0.message) }
+      if kind == .other, panels.count > 1, panels[0].story.showsGist || namesRefusals {
         let above = drawn.filter { layout in panels[0].arrows.contains { $0.arrow == layout.arrow } }
         let lone = above.filter { layout in !panels[1].arrows.contains { $0.arrow == layout.arrow } }
         if !lone.isEmpty, !above.contains(where: { labelled.contains($0.arrow.message) }) { drawn = lone }

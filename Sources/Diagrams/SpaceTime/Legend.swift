@@ -198,10 +198,7 @@ enum Legend {
       let fates = [(lost, crossed.count - withheld - unread), ("withheld", withheld), ("unread at a crash", unread)]
       entries.append(crossEntry(fates.filter { $0.1 > 0 }.map(\.0).joined(separator: " or "), 5.5, theme))
     }
-    // Without its words a wall is a stroke, or two.
-    if panels.contains(where: { $0.walls.contains { $0.along.upperBound - $0.along.lowerBound < Metrics.shortWall } }) {
-      entries.append(shortWallEntry(theme))
-    }
+    entries += shortWallEntries(panels, theme)
     if let box = Panel.entryOfEnclosures(in: panels, drawnOn: canvas) { entries.append(box) }
     let stopping = panels.filter { $0.arrows.contains { ($0.cross?.radius ?? 9) < 4 } }
     if !futile.isEmpty {
@@ -235,8 +232,21 @@ enum Legend {
     }
   }
 
-  private static func shortWallEntry(_ theme: Theme) -> Page.LegendEntry {
-    Page.LegendEntry(words: "a short network cut", swatchWidth: 7) { canvas, point in
+  /// Without its words a wall is a stroke, or two. One that the edge of a plot cuts off need not be short, and an overview has all of it.
+  private static func shortWallEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
+    func slivers(of panel: Panel) -> [Wall] {
+      panel.walls.filter { $0.along.upperBound - $0.along.lowerBound < Metrics.shortWall }
+    }
+    if panels.contains(where: { panel in
+      slivers(of: panel).contains { panel.story.from < $0.from && $0.to < panel.story.to }
+    }) {
+      return [wallEntry("a short network cut", theme)]
+    }
+    return panels.prefix(1).flatMap(slivers).isEmpty ? [] : [wallEntry("network cut", theme)]
+  }
+
+  private static func wallEntry(_ words: String, _ theme: Theme) -> Page.LegendEntry {
+    Page.LegendEntry(words: words, swatchWidth: 7) { canvas, point in
       canvas.fill(
         .rect(Rect(center: point + Point(3.5, 0), width: 5, height: 12)), theme.failFill, Tag(.legend), in: .band)
       for x in [1.0, 6] {

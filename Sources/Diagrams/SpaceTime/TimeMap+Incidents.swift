@@ -278,6 +278,13 @@ extension DrawnRun {
       request.wait?.givenUp.map { (from: request.begun, to: $0) }
     }
     flights += doubts + (failures.count <= 4 ? failures : [])
+    // A fault that nothing comes of would stand among bare lanes: the next round shows that all goes on.
+    if flights.isEmpty, !facts.isImported, !isChronicle, let fault = firstFault, fault > from,
+      let round = arrows.first(where: { $0.start >= fault && $0.messageClass == .append }),
+      round.start - fault <= typicalLatency * 20
+    {
+      flights.append((fault, min(round.start + typicalLatency * 2, to)))
+    }
     anchors += flights.flatMap { [$0.from, $0.to] }.filter(contains)
     return TimeMap.pauses(from: from, to: to, between: anchors.sorted(), flights: flights).sorted(
       by: TimeMap.Pause.isLonger)

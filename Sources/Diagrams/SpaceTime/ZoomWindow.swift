@@ -118,7 +118,11 @@ struct ZoomWindow: Hashable {
         microseconds: max(8 * (best.window.to - best.window.from).microseconds, Int64(20 / overview.time.scale)))
       moments.removeAll { best.window.from - reach <= $0.at && $0.at <= best.window.to + reach }
     }
-    return found.map(\.window)
+    // Where faults are told, a round like all the others would be taken for what comes of them.
+    let isOfFaults = !story.facts.isImported && story.facts.hasRoles && !story.facts.faults.isEmpty
+    return found.map(\.window).filter { window in
+      !isOfFaults || (story.changes + story.caption.callouts.map(\.at)).contains(where: window.contains)
+    }
   }
 
   /// More than this cannot be told apart in one enlargement.

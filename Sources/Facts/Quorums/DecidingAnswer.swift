@@ -28,12 +28,16 @@ extension RunFacts {
     return Quorums(of: timeline, in: dialect, window: Stretch(from: time, to: time)).all.filter { $0.decider == node }
   }
 
-  /// Those of the late ones of a quorum whom a cut has kept from being asked until it healed. O(cuts × events during each).
+  /// Those of the late ones of a quorum whom a cut or their pause has kept from being asked until it was over. O(cuts × events during each).
   package func unasked(for quorum: Quorum) -> Set<NodeID> {
     let cuts = cuts.filter { cut in
       cut.provenance == .logged && cut.stretch.from < quorum.at && cut.stretch.holds(at: quorum.until)
     }
-    return cuts.reduce(into: []) { unasked, cut in
+    let paused = outages.filter { pause in
+      pause.kind == .pause && quorum.late.contains(pause.node) && pause.stretch.holds(at: quorum.until)
+        && pause.stretch.from < quorum.at && pause.stretch.from <= asking(for: quorum)
+    }
+    return cuts.reduce(into: Set(paused.map(\.node))) { unasked, cut in
       var parted = Set(quorum.late.filter { cut.separates(quorum.decider, from: $0) })
       // A manager decides when its time is up, and not on an answer; who is prepared by then has needed no more asking.
       if quorum.kind == .transaction {

@@ -111,8 +111,8 @@ struct CRDT: NodeProgram {
   private mutating func remark(on message: Message, to peer: NodeID, _ turn: inout Turn<Message, Timer>) {
     let before = sent.updateValue(message.next, forKey: peer) ?? 0
     if !buffer.isAcknowledged(below: before, by: peer), remarked.insert("repeats").inserted {
-      turn.recordMilestone(
-        "repeats", "repeats to \(turn.name(peer)) what is not acknowledged, and adds what is new", peer: peer)
+      let more = message.next > before ? ", and adds what is new" : ""
+      turn.recordMilestone("repeats", "repeats to \(turn.name(peer)) what is not acknowledged\(more)", peer: peer)
     }
     guard !remarked.contains("saves") else { return }
     let whole = Message(

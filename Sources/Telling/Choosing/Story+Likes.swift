@@ -46,16 +46,21 @@ extension Story {
     return drafts.compactMap { draft in
       guard let own = outage(of: draft) else { return draft }
       guard !joined.contains(own) else { return nil }
-      let all = outages.filter { $0.kind == own.kind && (fall ? $0.stretch.from : $0.stretch.to) == draft.at }
+      let instant = draft.at
+      func isAlike(_ other: Outage) -> Bool {
+        other.kind == own.kind && isShown(other.node) && (fall ? other.stretch.from : other.stretch.to) == instant
+      }
       // Of some nodes another remark may tell this, and more.
-      let plain = all.filter { other in
+      let plain = outages.filter(isAlike).filter { other in
         drafts.contains { outage(of: $0) == other } || !drafts.contains { $0.at == draft.at && $0.node == other.node }
       }
       guard plain.count > 1 else { return draft }
       joined += plain
       let likes = drafts.filter { outage(of: $0).map(plain.contains) == true }
       var draft = draft
-      draft.sentence = fall ? GoDownTogether(outages: plain) : ComeBackTogether(outages: plain)
+      let areMore = plain.count < facts.outages.count(where: isAlike)
+      draft.sentence =
+        fall ? GoDownTogether(outages: plain, areMore: areMore) : ComeBackTogether(outages: plain, areMore: areMore)
       (draft.weight, draft.backsHeadline) = (likes.map(\.weight).max() ?? 0, likes.contains(where: \.backsHeadline))
       return draft
     }

@@ -50,10 +50,12 @@ extension Story {
       $0.stretch.holds(at: detection.at) && $0.separates(detection.suspect, from: detection.node)
     }
     if let pause = outages.first(where: { $0.stretch.holds(at: detection.at) }) {
-      // A cut that outlasts the pause is why the suspicion lasts.
-      let longer = cut.flatMap { $0.stretch.to > pause.stretch.to ? $0 : nil }
-      guard longer == nil || facts.begin == .zero else { return nil }
-      return SuspectsTheRunning(detection: detection, end: step, pause: longer == nil ? pause : nil, cut: longer)
+      // A cut that outlasts the pause is why the suspicion lasts; where it does so by little, neither alone is.
+      guard let cut, cut.stretch.to > pause.stretch.to else {
+        return SuspectsTheRunning(detection: detection, end: step, pause: pause, cut: nil)
+      }
+      let isCause = cut.stretch.to - pause.stretch.to > pause.stretch.length && facts.begin == .zero
+      return isCause ? SuspectsTheRunning(detection: detection, end: step, pause: nil, cut: cut) : nil
     }
     // Only of what has run all the time: a window does not know of an outage that has ended before it.
     guard facts.begin == .zero, outages.isEmpty else { return nil }

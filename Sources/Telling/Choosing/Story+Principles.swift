@@ -52,9 +52,7 @@ extension Remark {
     case let down as GoesDown where down.outage.isDown && !down.outage.isFromStart && !down.hasLeft:
       down.outage.ledTerm == nil ? .crash : .fall
     case let down as GoesDown where down.outage.kind == .pause && down.outage.ledTerm != nil: .fall
-    case let down as GoDownTogether where down.outages.allSatisfy({ $0.isDown && $0.ledTerm == nil }): .crash
     case let back as ComesBack where back.outage.isDown: .restart
-    case let back as ComeBackTogether where back.outages[0].isDown: .restart
     case let cut as LeaderCut where !cut.division.reachesMajority: .isolation
     case is AsksFirst: .preVote
     case is Stands, is SeveralStand, is MissesHeartbeats, is LosesPatience, is StandsBehindCut: .candidacy

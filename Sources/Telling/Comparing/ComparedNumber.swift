@@ -96,6 +96,13 @@ public struct ComparedNumber: Sendable {
         continue
       }
       if !areOfOneLength || !areOfOneOrigin, growing.contains(measure.name) { continue }
+      // These are of the first item, which nothing would name.
+      if facts.contains(where: \.hasSeveralItems), ["coverage", "last-node"].contains(measure.name),
+        measure.name != asked
+      {
+        continue
+      }
+      if tellsTheDead, measure.name == "time-to-all", reachAll.allSatisfy({ $0 == true }) { continue }
       if !areOfOneLength, tellsTheDead, ["updates-sent", "waste"].contains(measure.name) { continue }
       if !areOfOneSystem || facts.contains(where: { $0.zero > .zero }), measure.name == "max-term" { continue }
       // How many nodes something reached says nothing where there are more of them.

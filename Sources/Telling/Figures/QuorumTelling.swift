@@ -47,12 +47,7 @@ package struct QuorumTelling {
     }
     outages = Dictionary(
       grouping: (whole ?? facts).outages.filter { $0.isDown && $0.provenance == .logged }, by: \.node)
-    let pauses = (whole ?? facts).outages.filter { $0.kind == .pause }
-    let away = rows.map { row in
-      let paused = pauses.filter { $0.stretch.from < row.at && $0.stretch.holds(at: row.until) }
-      return (row, (whole ?? facts).unasked(for: row).union(paused.map(\.node)))
-    }
-    unasked = Dictionary(away) { first, _ in first }
+    unasked = Dictionary(rows.map { ($0, (whole ?? facts).unasked(for: $0)) }) { first, _ in first }
     stale = facts.stale(among: rows)
     let accesses = ReadsAndWrites(rows, stale: stale)
     self.accesses = accesses
@@ -168,8 +163,8 @@ package struct QuorumTelling {
     outages[node]?.contains { $0.stretch.from < quorum.at && $0.stretch.holds(at: quorum.until) } == true
   }
 
-  /// Whether a cut or a pause keeps the question from a node: a yes that it gives after that is not one that came late.
-  package func isOutOfReach(_ node: NodeID, for quorum: Quorum) -> Bool { unasked[quorum]?.contains(node) == true }
+  /// Whether a cut or a pause has kept the question from a node: a yes that it gives after that is not one that came late.
+  package func isUnasked(_ node: NodeID, for quorum: Quorum) -> Bool { unasked[quorum]?.contains(node) == true }
 
   /// "began before 9 ended", of a read that need not meet that write of its key.
   package func concurrency(ofRow row: Int) -> String? {

@@ -244,17 +244,30 @@ struct ComesBack: Remark {
   }
 }
 
-/// "B, C and D are back after 4 s", "B and C wake", where they have been out for different times.
+/// "B, C and D are back after 4 s", "B and C wake after 200 to 300 ms."
 struct ComeBackTogether: Remark {
   /// All pauses or none, in the order of their ends.
   let outages: [Outage]
+  /// Whether another remark tells of one more at that instant.
+  var areMore = false
 
   func told(in words: Wording) -> Prose {
     let areLogged = outages.allSatisfy { $0.provenance == .logged }
     let verb = outages[0].kind == .pause ? "wake" : areLogged ? "are back" : "are heard again"
-    let areAlike = outages.allSatisfy { $0.stretch == outages[0].stretch }
-    let length = areAlike ? " after \(Wording.length(of: outages[0].stretch))" : ""
-    return say("", "\(words.opening(outages.map(\.node).sorted())) \(verb)", "\(length).")
+    let (stretches, lengths) = (outages.map(\.stretch), outages.map(\.stretch.length).sorted())
+    let areExact = !words.isOfLogs && !stretches.contains(where: \.isEarlier)
+    let length =
+      Set(stretches).count == 1
+      ? " after \(Wording.length(of: stretches[0]))"
+      : areExact ? " after \(Wording.span(lengths[0]...lengths[lengths.count - 1]))" : ""
+    return say("", "\(words.opening(outages.map(\.node).sorted(), areMore: areMore)) \(verb)", "\(length).")
+  }
+}
+
+extension Wording {
+  /// "B and C"; of nodes that are only counted, beside others of which the same is said, "Four more nodes".
+  func opening(_ nodes: [NodeID], areMore: Bool) -> String {
+    areMore && !isNamed(nodes) ? Self.capitalised(Self.count(nodes.count, "more node")) : opening(nodes)
   }
 }
 

@@ -33,7 +33,9 @@ struct Sends: Remark {
 
   func told(in words: Wording) -> Prose {
     let (deed, reason) = words.deed(ofType: sending.type) ?? ("sends", "")
-    let said = "\(words.name(sending.node)) \(sending.isRepeat ? "again " : "")\(deed)"
+    // A store sends the same for the next request.
+    let isRetry = sending.isRepeat && !words.dialect.capabilities.has(.registers)
+    let said = "\(words.name(sending.node)) \(isRetry ? "again " : "")\(deed)"
     // A whole sentence in bold would outweigh the remarks on what happens.
     return reason.isEmpty ? say(said + ".") : say("", said, reason + ".")
   }

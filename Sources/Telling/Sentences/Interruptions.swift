@@ -333,13 +333,15 @@ struct LosesMajority: Remark {
 struct GoDownTogether: Remark {
   /// Of one kind, in order of time.
   let outages: [Outage]
+  /// Whether another remark tells of one more at that instant.
+  var areMore = false
 
   func told(in words: Wording) -> Prose {
     let leader = outages.first { $0.ledTerm != nil }.map { ", \(words.name($0.node)) as \(words.leader.one)" }
     let lasting = outages.filter { $0.isDown && $0.stretch.isOpen && !$0.stretch.isLater }.map(\.node).sorted()
-    let fate =
-      lasting.isEmpty ? "" : " \(words.opening(lasting)) \(lasting.count == 1 ? "is" : "are") not back by the end."
-    return say("", words.fall(outages), (leader ?? "") + "." + fate)
+    var who: String { lasting.count > 1 && lasting.count == outages.count ? "They" : words.opening(lasting) }
+    let fate = lasting.isEmpty ? "" : " \(who) \(lasting.count == 1 ? "is" : "are") not back by the end."
+    return say("", words.fall(outages, areMore: areMore), (leader ?? "") + "." + fate)
   }
 }
 
@@ -425,8 +427,8 @@ extension Wording {
   }
 
   /// "A crashes", "A and B fall silent", of outages of one kind.
-  fileprivate func fall(_ outages: [Outage]) -> String {
+  fileprivate func fall(_ outages: [Outage], areMore: Bool = false) -> String {
     let nodes = Set(outages.map(\.node)).sorted()
-    return "\(opening(nodes)) \(falls(outages[0], count: nodes.count))"
+    return "\(opening(nodes, areMore: areMore)) \(falls(outages[0], count: nodes.count))"
   }
 }

@@ -86,12 +86,22 @@ struct RivalElected: Headline {
   let old: Leadership
   let new: Leadership
   let cut: Cut
+  /// Whether the old one still reaches a node that is on no side of the cut.
+  let isPartial: Bool
+
+  init(old: Leadership, new: Leadership, cut: Cut, in facts: RunFacts) {
+    (self.old, self.new, self.cut) = (old, new, cut)
+    isPartial =
+      cut.provenance == .logged
+      && [cut.stretch.from, new.stretch.from].allSatisfy { instant in
+        facts.reach(of: old.node, at: instant).contains { !cut.sides.joined().contains($0) }
+      }
+  }
 
   func wordings(in words: Wording) -> [String] {
     let (one, other) = (words.name(old.node), words.name(new.node))
     let isLogged = cut.provenance == .logged
-    // Nodes on no side of the cut still reach it.
-    let parted = isLogged && cut.sides.joined().count < words.nodeCount ? "partly cut off" : "cut off"
+    let parted = isPartial ? "partly cut off" : "cut off"
     if old.stretch.to > new.stretch.from, !isLogged || cut.stretch.to >= new.stretch.from {
       let cut = isLogged ? parted : "apparently cut off"
       return [
