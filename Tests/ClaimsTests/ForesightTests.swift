@@ -49,7 +49,9 @@ struct ForesightTests {
           TakesStep(milestone: $0)
         }
         let picked = outages + forks + verdicts
-        let joined = then.withWakingToldOnce(then.withLikesToldOnce(then.allRemarks()))
+        let joined =
+          then.withWakingToldOnce(then.withLikesToldOnce(then.allRemarks()))
+          + faultsTogether(at: remark.at, in: then)
         // Who does the same is told only while all steps of a kind have the same words.
         let sayable = ((then.allRemarks() + joined + then.lossRemarks()).map(\.sentence) + picked).flatMap {
           sentence -> [any Remark] in
@@ -62,6 +64,19 @@ struct ForesightTests {
         #expect(isSayable, "\(place)")
       }
     }
+  }
+
+  /// With the falls and returns at an instant told together, whether or not one of them is among the few that are picked.
+  private func faultsTogether(at instant: Instant, in story: Story) -> [Draft] {
+    let usual = story.allRemarks()
+    let untold = story.facts.outages.filter { outage in !usual.contains { $0.at == instant && $0.node == outage.node } }
+    let falls = untold.filter { $0.stretch.from == instant }.map {
+      Draft(GoesDown(outage: $0, hasLeft: false), at: instant, node: $0.node, 0)
+    }
+    let returns = untold.filter { $0.stretch.to == instant }.map {
+      Draft(ComesBack(outage: $0), at: instant, node: $0.node, 0)
+    }
+    return story.withFaultsOfOneInstantToldOnce(usual + falls + returns)
   }
 
   /// A remark stands at an instant that it claims, of which ``TruthTests`` see that it is the true one, or else where it first can be said.

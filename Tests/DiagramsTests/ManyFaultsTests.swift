@@ -66,10 +66,13 @@ struct ManyFaultsTests: SpaceTimeCases {
   @Test func `a wall that is too short for its words is in the legend`() throws {
     var seen = 0
     for (_, scene, call) in try cases(Self.elected, seeds: 80, where: { !$0.cuts.isEmpty }) {
-      let isShort = boxes(in: scene) { $0.kind == .wall && $0.style?.hasPrefix("cut") == true }.contains {
-        $0.width < 34
+      func hasSliver(_ scene: Scene) -> Bool {
+        boxes(in: scene) { $0.kind == .wall && $0.style?.hasPrefix("cut") == true }.contains { $0.width < 34 }
       }
-      #expect(scene.saysWhole("a short network cut") == isShort, "\(call)")
+      // The edge of an enlargement may leave a sliver of a long one.
+      let isShort = hasSliver(overview(of: scene))
+      let isExplained = words(in: scene) { $0.kind == .legendText }.contains { $0.hasSuffix("network cut") }
+      #expect(isShort ? isExplained : !isExplained || hasSliver(scene), "\(call)")
       seen += isShort ? 1 : 0
     }
     #expect(seen > 5)

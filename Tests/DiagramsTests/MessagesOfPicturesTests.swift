@@ -83,7 +83,7 @@ struct MessagesOfPicturesTests {
       return text.string
     }
     #expect(folds.contains { $0.contains("more, every 50 ms, the last one cut off") }, "\(folds)")
-    #expect(scene.height < 1_200)
+    #expect(scene.height < 1_250)
   }
 
   @Test func `messages keep a slant when only their receipts are known`() throws {

@@ -45,7 +45,8 @@ struct TakeoverTests: SpaceTimeCases {
     }
   }
 
-  @Test func `a vote that is lost after its election is drawn where a remark tells of it`() throws {
+  @Test func `a lost vote is drawn where a remark tells of it, and not told with one that is given long after`() throws
+  {
     let run = try ownRun(
       seed: 46_779, nodes: 5, seconds: 2, loss: 3,
       [
@@ -54,8 +55,8 @@ struct TakeoverTests: SpaceTimeCases {
       ])
     let scene = try scene(run)
     let lost = run.events.filter { $0.kind == .drop && run.message($0.message).messageClass == .yes }
-    #expect(text(.note, in: scene).contains("both replies are lost") && lost.count == 2)
-    #expect(drawn(in: scene).isSuperset(of: lost.map { Int($0.message.index) }))
+    #expect(text(.note, in: scene).contains("the reply is lost") && lost.count == 2)
+    #expect(drawn(in: scene).contains(Int(lost[0].message.index)))
   }
 
   @Test func `the headline adds up the gaps between primaries`() throws {

@@ -63,16 +63,15 @@ struct CoverageLayout {
       "nodes that know" + (item(of: data).map { " “\(Wording.tame($0, limit: 24))”" } ?? "")
     }
 
-    /// Where runs have several items: of those that all have, the one that has most trouble in any run.
+    /// Where runs have several items: of those that all have, the one that misses most nodes in any run, or else the first.
     private static func item(of data: ComparisonData) -> String? {
       let runs = data.rows.map(\.facts)
-      let chiefs = runs.filter(\.hasSeveralItems).compactMap { run in
-        run.chiefSpread.map { (name: run.text($0.what), missed: run.unreached(by: $0).count) }
+      let several = runs.filter(\.hasSeveralItems)
+      let failing = several.compactMap { run in
+        run.failingItem.map { (name: run.text($0.what), missed: run.unreached(by: $0).count) }
       }
-      return chiefs.filter { chief in
-        runs.allSatisfy { run in run.spreads.contains { run.text($0.what) == chief.name } }
-      }
-      .max { $0.missed < $1.missed }?.name
+      let names = failing.sorted { $0.missed > $1.missed }.map(\.name) + several.map { $0.text($0.spreads[0].what) }
+      return names.first { name in runs.allSatisfy { run in run.spreads.contains { run.text($0.what) == name } } }
     }
 
     /// When it stops to rise.
@@ -124,9 +123,14 @@ struct CoverageLayout {
     return options.to?.microseconds ?? max(last * 21 / 20, (options.from?.microseconds ?? 0) + 1)
   }
 
+  /// Where its axis begins, in microseconds: news that start late would be an upright line at the end of an empty plot.
+  private var low: Int64 {
+    let first = curves.compactMap(\.steps.first?.at.microseconds).min() ?? 0
+    return sheet.options.from?.microseconds ?? max(min(2 * first - Self.reach(of: curves, sheet.options), first), 0)
+  }
+
   private func axis(_ page: Page) -> SharedAxis {
-    let (low, start) = (sheet.options.from?.microseconds ?? 0, page.left + Self.axisRoom)
-    let reach = Self.reach(of: curves, sheet.options)
+    let (reach, start) = (Self.reach(of: curves, sheet.options), page.left + Self.axisRoom)
     guard !sheet.data.tears.isEmpty else {
       return SharedAxis(low: low, high: reach, start: start, end: page.right - 12)
     }
@@ -144,11 +148,13 @@ struct CoverageLayout {
         return curve.isStillRising
           ? "\(curve.label) has yet to reach \(some) when its run ends" : "\(curve.label) leaves \(some) without it"
       }
-    let reach = Elapsed(microseconds: Self.reach(of: curves, sheet.options))
-    let isSeen = rowOfCuts.map { row in row.facts.cuts.contains { $0.stretch.from - row.run.zero < reach } } ?? false
+    let (axis, zero) = (axis(sheet.page), rowOfCuts?.run.zero ?? .zero)
+    let isSeen = (rowOfCuts?.facts.cuts ?? []).contains {
+      ($0.stretch.from - zero).microseconds < axis.high && axis.low < ($0.stretch.to - zero).microseconds
+    }
     let cuts =
       rowOfCuts != nil
-      ? (isSeen ? "Hatched above the curves: the network is cut. " : "")
+      ? (isSeen ? "Hatched above the curves: the network is cut. " : "Not drawn: cuts of the network at other times. ")
       : sheet.data.rows.contains { !$0.facts.cuts.isEmpty }
         ? "Not drawn: cuts of the network, which differ between runs. " : ""
     let tears = sheet.data.wordsOnSkips.map { "Skipped: \($0). " }.joined()

@@ -19,7 +19,9 @@ extension Legend {
       if kind == .other, panels.count > 1, panels[0].story.showsGist || namesRefusals {
         let above = drawn.filter { layout in panels[0].arrows.contains { $0.arrow == layout.arrow } }
         let lone = above.filter { layout in !panels[1].arrows.contains { $0.arrow == layout.arrow } }
-        if !lone.isEmpty, !above.contains(where: { labelled.contains($0.arrow.message) }) { drawn = lone }
+        if !lone.isEmpty, namesRefusals || !above.contains(where: { labelled.contains($0.arrow.message) }) {
+          drawn = lone
+        }
       }
       let ofKind = drawn.map(\.arrow)
       guard var sample = ofKind.first, !ofKind.contains(where: { labelled.contains($0.message) }) else { return nil }

@@ -121,6 +121,12 @@ extension RunFacts {
       ?? widest
   }
 
+  /// Of several items, the ``chiefSpread`` where it is not the first and misses a node.
+  package var failingItem: Spread? {
+    guard hasSeveralItems, let chief = chiefSpread else { return nil }
+    return chief.what != spreads[0].what && chief.nodes.count < nodes.count ? chief : nil
+  }
+
   /// The item that reached most nodes, of equals the first.
   public var widestSpread: Spread? {
     spreads.enumerated().max { left, right in

@@ -90,9 +90,9 @@ struct LeaseLock: NodeProgram {
       if record.holder != me { giveUp(Cause("another holds it"), &turn) }
       let isOfAnother = record.holder != nil && record.holder != me
       let hasExpired = isOfAnother && turn.now - since >= settings.leaseDuration
-      if isOfAnother, since == turn.now { turn.recordTimerSet("wait for the lease") }
+      if isOfAnother, since == turn.now { turn.recordTimerSet("wait, record unchanged") }
       if hasExpired, mustRead {
-        turn.recordTimerFired("wait for the lease")
+        turn.recordTimerFired("wait, record unchanged")
         let finding = "finds the record at \(turn.name(store)) unchanged for \(turn.now - since) by its clock"
         turn.recordMilestone("unchanged", "\(finding): a lease lasts \(settings.leaseDuration)", peer: store)
       }

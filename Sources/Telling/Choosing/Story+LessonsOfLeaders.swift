@@ -42,7 +42,7 @@ extension Story {
       // Before a window another may have taken over already.
       !division.cut.stretch.isEarlier || facts.isImported || old.staleFrom ?? .never >= new.stretch.from
     {
-      return RivalElected(old: old, new: new, cut: division.cut, in: facts)
+      return election(of: new, beside: old, behind: division.cut)
     }
     guard let overlap = facts.overlaps.first, overlap.terms.first != overlap.terms.last else { return nil }
     if let takeover = onlyTakeover { return TakesOverBehindCut(takeover: takeover) }
@@ -62,7 +62,14 @@ extension Story {
       let old = division.leader, old.node == overlap.leaders[0],
       division.cut.stretch.length > overlap.stretch.length * 10
     else { return nil }
-    return RivalElected(old: old, new: new, cut: division.cut, in: facts)
+    return election(of: new, beside: old, behind: division.cut)
+  }
+
+  private func election(of new: Leadership, beside old: Leadership, behind cut: Cut) -> RivalElected {
+    let keepsSome = [cut.stretch.from, new.stretch.from].allSatisfy { instant in
+      facts.reach(of: old.node, at: instant).contains { !cut.sides.joined().contains($0) }
+    }
+    return RivalElected(old: old, new: new, cut: cut, isPartial: cut.provenance == .logged && keepsSome)
   }
 
   /// No node reached a majority, whoever held itself to be the leader.

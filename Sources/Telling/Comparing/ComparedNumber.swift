@@ -96,8 +96,8 @@ public struct ComparedNumber: Sendable {
         continue
       }
       if !areOfOneLength || !areOfOneOrigin, growing.contains(measure.name) { continue }
-      // These are of the first item, which nothing would name.
-      if facts.contains(where: \.hasSeveralItems), ["coverage", "last-node"].contains(measure.name),
+      // These are of the first item, and would be taken for those of the one that fails.
+      if facts.contains(where: { $0.failingItem != nil }), ["coverage", "last-node"].contains(measure.name),
         measure.name != asked
       {
         continue

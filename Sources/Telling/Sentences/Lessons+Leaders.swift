@@ -89,15 +89,6 @@ struct RivalElected: Headline {
   /// Whether the old one still reaches a node that is on no side of the cut.
   let isPartial: Bool
 
-  init(old: Leadership, new: Leadership, cut: Cut, in facts: RunFacts) {
-    (self.old, self.new, self.cut) = (old, new, cut)
-    isPartial =
-      cut.provenance == .logged
-      && [cut.stretch.from, new.stretch.from].allSatisfy { instant in
-        facts.reach(of: old.node, at: instant).contains { !cut.sides.joined().contains($0) }
-      }
-  }
-
   func wordings(in words: Wording) -> [String] {
     let (one, other) = (words.name(old.node), words.name(new.node))
     let isLogged = cut.provenance == .logged

@@ -31,7 +31,7 @@ struct SpreadSummary: Sentence {
       // After so long a time, nothing says that it is only the end of the run which keeps it from them.
       let silence = run.end - spread.spread.stretch.to
       let open =
-        silence * 2 > run.length
+        silence > spread.spread.stretch.length * 9 && silence * 2 > run.length
         ? "Nobody else hears in the last \(silence)." : "The run ends while more might still hear."
       sentences.append(
         spread.isWalledIn

@@ -177,11 +177,11 @@ struct WaitsForManager: Remark {
   func told(in words: Wording) -> Prose {
     let (plain, throughout) = wait.nodes.count == 1 ? ("is", "keeps running, is") : ("are", "keep running, are")
     // After the end of a window, they may hear from a node that is not prepared.
-    let alone = !wait.outage.stretch.isLater ? "" : wait.nodes.count == 1 ? " on its own" : " on their own"
+    let end = wait.outage.stretch.isLater ? ", unless another node knows more." : "."
     return say(
       "\(words.opening(wait.nodes)) \(absences.isEmpty ? plain : throughout) \(words.prepare.done) and ",
       "can neither \(words.commit.many) nor \(words.abort.many)",
-      "\(alone) while \(words.name(wait.outage.node)) is \(wait.outage.kind == .pause ? "paused" : "down").")
+      " while \(words.name(wait.outage.node)) is \(wait.outage.kind == .pause ? "paused" : "down")\(end)")
   }
 }
 
