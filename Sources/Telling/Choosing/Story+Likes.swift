@@ -58,9 +58,8 @@ extension Story {
       joined += plain
       let likes = drafts.filter { outage(of: $0).map(plain.contains) == true }
       var draft = draft
-      let areMore = plain.count < facts.outages.count(where: isAlike)
-      draft.sentence =
-        fall ? GoDownTogether(outages: plain, areMore: areMore) : ComeBackTogether(outages: plain, areMore: areMore)
+      let areOthers = drafts.compactMap(\.outage).contains { isAlike($0) && !plain.contains($0) }
+      draft.sentence = fall ? GoDownTogether(outages: plain, areOthers: areOthers) : ComeBackTogether(outages: plain)
       (draft.weight, draft.backsHeadline) = (likes.map(\.weight).max() ?? 0, likes.contains(where: \.backsHeadline))
       return draft
     }

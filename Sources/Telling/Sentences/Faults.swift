@@ -248,8 +248,6 @@ struct ComesBack: Remark {
 struct ComeBackTogether: Remark {
   /// All pauses or none, in the order of their ends.
   let outages: [Outage]
-  /// Whether another remark tells of one more at that instant.
-  var areMore = false
 
   func told(in words: Wording) -> Prose {
     let areLogged = outages.allSatisfy { $0.provenance == .logged }
@@ -260,14 +258,11 @@ struct ComeBackTogether: Remark {
       Set(stretches).count == 1
       ? " after \(Wording.length(of: stretches[0]))"
       : areExact ? " after \(Wording.span(lengths[0]...lengths[lengths.count - 1]))" : ""
-    return say("", "\(words.opening(outages.map(\.node).sorted(), areMore: areMore)) \(verb)", "\(length).")
-  }
-}
-
-extension Wording {
-  /// "B and C"; of nodes that are only counted, beside others of which the same is said, "Four more nodes".
-  func opening(_ nodes: [NodeID], areMore: Bool) -> String {
-    areMore && !isNamed(nodes) ? Self.capitalised(Self.count(nodes.count, "more node")) : opening(nodes)
+    // Names come in the order of the lengths that are told.
+    let nodes = outages.sorted {
+      areExact ? ($0.stretch.length, $0.node) < ($1.stretch.length, $1.node) : $0.node < $1.node
+    }
+    return say("", "\(words.opening(nodes.map(\.node))) \(verb)", "\(length).")
   }
 }
 

@@ -333,15 +333,15 @@ struct LosesMajority: Remark {
 struct GoDownTogether: Remark {
   /// Of one kind, in order of time.
   let outages: [Outage]
-  /// Whether another remark tells of one more at that instant.
-  var areMore = false
+  /// Whether another remark tells that one more falls at that instant.
+  var areOthers = false
 
   func told(in words: Wording) -> Prose {
     let leader = outages.first { $0.ledTerm != nil }.map { ", \(words.name($0.node)) as \(words.leader.one)" }
     let lasting = outages.filter { $0.isDown && $0.stretch.isOpen && !$0.stretch.isLater }.map(\.node).sorted()
     var who: String { lasting.count > 1 && lasting.count == outages.count ? "They" : words.opening(lasting) }
     let fate = lasting.isEmpty ? "" : " \(who) \(lasting.count == 1 ? "is" : "are") not back by the end."
-    return say("", words.fall(outages, areMore: areMore), (leader ?? "") + "." + fate)
+    return say("", words.fall(outages, areOthers: areOthers), (leader ?? "") + "." + fate)
   }
 }
 
@@ -427,8 +427,9 @@ extension Wording {
   }
 
   /// "A crashes", "A and B fall silent", of outages of one kind.
-  fileprivate func fall(_ outages: [Outage], areMore: Bool = false) -> String {
+  fileprivate func fall(_ outages: [Outage], areOthers: Bool = false) -> String {
     let nodes = Set(outages.map(\.node)).sorted()
-    return "\(opening(nodes, areMore: areMore)) \(falls(outages[0], count: nodes.count))"
+    let who = areOthers && !isNamed(nodes) ? Self.capitalised(Self.count(nodes.count, "other node")) : opening(nodes)
+    return "\(who) \(falls(outages[0], count: nodes.count))"
   }
 }
