@@ -37,7 +37,7 @@ extension DrawnRun {
   }
 
   /// The run up to shortly after the last thing that happens in it, where many lanes can use the room; nil where that gains less than
-  /// a twelfth, where how long nobody leads may be the story, and of a gist unless all have decided.
+  /// a twelfth, where how long nobody leads may be the story, and of a gist unless all have decided or Paxos has chosen.
   ///
   /// - Parameter air: what is left of the silence; without it, a tenth of all before it.
   func withoutSilentEnd(air: Elapsed? = nil) -> DrawnRun? {

@@ -190,7 +190,7 @@ struct GistStrip {
     }
   }
 
-  /// The pixels by which a question and its answer have to advance to be two lines.
+  /// The pixels by which a question and its answer have to advance to be two lines; with less they stand upright.
   private static let leastSlantOfPair = 8.0
 
   /// On the lane of a follower.

@@ -10,12 +10,12 @@ extension Legend {
     let layouts = panels.flatMap(\.arrows).filter { layout in
       layout.pieces.contains { $0.length > (layout.arrow.fate == .onItsWay ? 12 : 4) }
     }
+    let refusals = layouts.map(\.arrow).filter { $0.messageClass == .no }
+    let namesRefusals = !refusals.isEmpty && !refusals.contains { labelled.contains($0.message) }
     return MessageClass.allCases.compactMap { kind in
       var drawn = layouts.filter { $0.arrow.messageClass == kind && !$0.arrow.isTelling && $0.arrow.lie == nil }
       // Other messages are dashed in an overview and solid in its enlargement: a label there does not speak for them.
       // Nor may they be taken for the refusals that the legend names, which are dashed and grey as well.
-      let refusals = layouts.map(\.arrow).filter { $0.messageClass == .no }
-      let namesRefusals = !refusals.isEmpty && !refusals.contains { labelled.contains($0.message) }
       if kind == .other, panels.count > 1, panels[0].story.showsGist || namesRefusals {
         let above = drawn.filter { layout in panels[0].arrows.contains { $0.arrow == layout.arrow } }
         let lone = above.filter { layout in !panels[1].arrows.contains { $0.arrow == layout.arrow } }

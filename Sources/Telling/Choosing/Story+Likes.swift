@@ -33,7 +33,7 @@ extension Story {
     guard !facts.isImported else { return drafts }
     let shown = facts.outages.filter { isShown($0.node) }
     return joining(
-      joining(drafts, among: shown.filter { isPlain($0) }, fall: true), among: shown.filter(endsPlainly), fall: false)
+      joining(drafts, among: shown.filter(beginsPlainly), fall: true), among: shown.filter(endsPlainly), fall: false)
   }
 
   /// - Parameter fall: whether the beginnings of the outages are told together, or their ends.
@@ -66,7 +66,7 @@ extension Story {
   }
 
   /// Whether there is no more to say of its beginning than that the node falls.
-  private func isPlain(_ outage: Outage) -> Bool {
+  private func beginsPlainly(_ outage: Outage) -> Bool {
     !outage.stretch.isEarlier && !outage.isFromStart && outage.ledTerm == nil && facts.fullDisk(behind: outage) == nil
   }
 

@@ -82,7 +82,7 @@ public struct ComparedNumber: Sendable {
     let vacant = ComparedNumber(MeasureCatalog.withoutLeader, facts, labels).digits
     let reachAll = facts.map { run in run.spreads.first.map { run.nodesDownAtEnd.isSuperset(of: run.unreached(by: $0)) }
     }
-    // A run that stops when all know goes on to its end for the sake of a node that is down.
+    // Gossip stops when all know; where only nodes that are down do not, it goes on sending to the end.
     let tellsTheDead = zip(facts, reachAll).contains { run, hasAll in
       hasAll == true && !run.header.isQuiet && run.spreads[0].nodes.count < run.nodes.count
     }

@@ -246,7 +246,7 @@ struct ComesBack: Remark {
 
 /// "B, C and D are back after 4 s", "B and C wake after 200 to 300 ms."
 struct ComeBackTogether: Remark {
-  /// All pauses or none, in the order of their ends.
+  /// Two at least; all pauses or none.
   let outages: [Outage]
 
   func told(in words: Wording) -> Prose {
