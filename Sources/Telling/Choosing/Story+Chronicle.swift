@@ -167,18 +167,14 @@ extension Story {
   }
 
   private func remark(on outage: Outage, in chronicle: Chronicle) -> any Remark {
-    let stretch = outage.stretch
     if let fall = episodes.falls.first(where: { $0.outage == outage }), !fall.wasOutlived, fall.next != nil {
       return IsSucceeded(fall: fall)
     }
     if let vacancy = chronicle.standstills(of: .outage(outage)).first {
       return OutageStopsWrites(outage: outage, vacancy: vacancy)
     }
-    // A pause that a crash ends is not woken from.
-    if facts.outages.contains(where: { $0.node == outage.node && $0 != outage && $0.stretch.from == stretch.to }) {
-      return GoesDown(outage: outage, hasLeft: false)
-    }
-    return withUnharmedLeader(OutagePasses(outage: outage), during: stretch)
+    if facts.runsIntoAnother(outage) { return GoesDown(outage: outage, hasLeft: false) }
+    return withUnharmedLeader(OutagePasses(outage: outage), during: outage.stretch)
   }
 
   /// The remark with the node that leads all that time and keeps its majority; unchanged where there is none.

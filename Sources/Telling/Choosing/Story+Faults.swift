@@ -120,12 +120,8 @@ extension Story {
       drafts.append(
         Draft(sentence, at: outage.stretch.from, node: outage.node, isWorst ? Weight.outage(0, ofLeader: true) : weight)
       )
-      // A pause that a crash ends is not woken from.
-      let isCutShort =
-        outage.kind == .pause
-        && facts.outages.contains { $0.node == outage.node && $0.isDown && $0.stretch.from == outage.stretch.to }
       let isTold = recovering.contains { $0.node == outage.node && $0.stretch.from == outage.stretch.to }
-      if !outage.stretch.isOpen, !isCutShort, !isTold, let back = remark(onReturnFrom: outage) {
+      if !outage.stretch.isOpen, !facts.runsIntoAnother(outage), !isTold, let back = remark(onReturnFrom: outage) {
         // That is how a lock comes to have two holders.
         let less = isOfLock && back is WakesOutlived ? 0 : Weight.lessForReturn
         drafts.append(Draft(back, at: outage.stretch.to, node: outage.node, weight - less))

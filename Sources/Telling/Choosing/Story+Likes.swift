@@ -70,10 +70,9 @@ extension Story {
     !outage.stretch.isEarlier && !outage.isFromStart && outage.ledTerm == nil && facts.fullDisk(behind: outage) == nil
   }
 
-  /// Whether its node comes back, and no more is to be said. A pause that a crash ends is not woken from.
+  /// Whether its node comes back, and no more is to be said.
   private func endsPlainly(_ outage: Outage) -> Bool {
-    !outage.stretch.isOpen && remark(onReturnFrom: outage) is ComesBack
-      && !facts.outages.contains { $0.node == outage.node && $0.stretch.from == outage.stretch.to }
+    !outage.stretch.isOpen && remark(onReturnFrom: outage) is ComesBack && !facts.runsIntoAnother(outage)
   }
 
   private func isLike(_ one: any Remark, _ other: any Remark) -> Bool {
