@@ -29,6 +29,8 @@ public struct Callout: Hashable, Sendable {
   public var tellsLoss = false
   /// Whether it only says what the messages are for that leave its node at its instant: without any of them it would point at nothing.
   package var tellsSending = false
+  /// Whether it tells that a proposer takes up another value than its own.
+  package private(set) var tellsAdoption = false
   /// Whether it counts the votes of an election that nobody wins. Its instant is that of the last answer, and it holds without that being drawn.
   package var tellsTally: Bool { tallied != nil }
   /// The term of that election.
@@ -91,6 +93,7 @@ public struct Callout: Hashable, Sendable {
       default: []
       }
     tellsStepDown = draft.sentence is GivesUp || draft.sentence is StepsDownOnMessage
+    tellsAdoption = (draft.sentence as? Proposes).map { $0.proposal.isAdopted } ?? false
     tallied = (draft.sentence as? VotesSplit)?.election.term
     tellsFallOrReturn = draft.outage != nil || roughKinds.contains(.crash) || roughKinds.contains(.restart)
     tellsOnlyOutage = ((draft.sentence as? DoesNoHarm)?.fault ?? draft.sentence) is OutagePasses

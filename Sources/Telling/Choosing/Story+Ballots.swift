@@ -2,6 +2,11 @@ import Dialects
 import Facts
 import Timelines
 
+extension Proposal {
+  /// Whether its value is another than that for which its proposer was asked.
+  var isAdopted: Bool { value != nil && own != nil && own != value }
+}
+
 /// A run that decides one value in ballots.
 extension Story {
   func decidingBallot() -> (any Headline)? {
@@ -49,7 +54,7 @@ extension Story {
   private func adoption(after decision: Decision) -> Proposal? {
     let later = facts.elections.lazy.filter { $0.start > decision.at }.prefix(Episodes.detailed)
     return later.compactMap { episodes.proposal(in: episodes.ballot($0)) }.first {
-      $0.value == decision.value && $0.own != nil && $0.own != $0.value
+      $0.value == decision.value && $0.isAdopted
     }
   }
 
@@ -84,8 +89,20 @@ extension Story {
       if let decision, ballot.term < decision.term, remark.at >= decision.at { continue }
       drafts.append(remark)
     }
+    if ballots.count > 3, let turn = firstAdoption(among: ballots, before: deciding) { drafts.append(turn) }
     let adopted = decision.flatMap(adoption).flatMap { remark(onPromisesIn: $0.ballot) }
     return drafts + decisionRemarks() + [adopted].compactMap(\.self)
+  }
+
+  /// On the first proposer of a long duel that gives up its own value: that is why all ballots from some point on have the same.
+  private func firstAdoption(among ballots: [Ballot], before deciding: Ballot?) -> Draft? {
+    // Else the remark on the ballot that decides says the same.
+    guard let deciding, let decided = facts.decided.first?.value, episodes.proposal(in: deciding)?.isAdopted == false
+    else { return nil }
+    let turn = ballots.prefix(Episodes.detailed).lazy.compactMap(episodes.proposal).first {
+      $0.value == decided && $0.isAdopted
+    }
+    return turn.flatMap { $0.ballot.term < deciding.term ? remark(onPromisesIn: $0.ballot) : nil }
   }
 
   private func remark(onPreparing ballot: Ballot) -> Draft {

@@ -81,10 +81,10 @@ extension Story {
     return Draft(remark, at: command.commitment.at, node: command.commitment.node, weight)
   }
 
-  /// Whether a picture shows the answers up to the majority only, as it does among four nodes and more that keep the rules.
+  /// Whether a picture shows the answers up to the majority only, as it does among four nodes and more that break no rule but by stale reads.
   private var countsAnswers: Bool {
-    facts.nodes.count > 3 && !facts.isImported && majority.isKnown && facts.hasFixedVoters && facts.violations.isEmpty
-      && facts.liars.isEmpty
+    facts.nodes.count > 3 && !facts.isImported && majority.isKnown && facts.hasFixedVoters && facts.liars.isEmpty
+      && facts.violations.allSatisfy { broken in facts.staleReads.contains { $0.read.completed == broken.at } }
   }
 
   /// A picture that counts answers begins here: it says how many are needed, or why no promises are.

@@ -21,7 +21,10 @@ extension Story {
     while index < elections.count, areAllTold || told < (elections.count > 12 && !standsAlone(index) ? 2 : 6) {
       let run = Array(episodes.lostRun(from: index))
       let previous = index == 0 ? nil : elections[index - 1]
-      if run.count > 1 {
+      if let race = race(from: index) {
+        drafts += remarks(onRace: race, decay: 4 * min(told, 5))
+        index += race.count
+      } else if run.count > 1 {
         drafts += remarks(onLost: run, after: previous)
         index += run.count
       } else {
@@ -38,6 +41,43 @@ extension Story {
         ))
     }
     return drafts
+  }
+
+  /// Where a vote binds nobody for a whole era, rivals have eras of their own: the elections from `index` on that two to four nodes begin while
+  /// the first of them stands, if none but the highest is won and nothing else is in their way.
+  private func race(from index: Int) -> [Election]? {
+    guard !words.votesAreSpent, !facts.isImported, let first = facts.elections[index].candidacies.first else {
+      return nil
+    }
+    let race = Array(facts.elections[index...].prefix { $0.start < first.end ?? .never }.prefix(5))
+    let candidacies = race.flatMap(\.candidacies)
+    guard (2...4).contains(race.count), Set(candidacies.map(\.node)).count == race.count,
+      candidacies.count == race.count, let highest = race.max(by: { $0.term < $1.term }),
+      highest.isWon || highest.outcome == .open, race.allSatisfy({ $0 == highest || !$0.isWon }),
+      race.allSatisfy({ episodes.lostRequests(in: $0) == nil && episodes.lostGrants(in: $0).isEmpty }),
+      episodes.isLeaderless(at: first.start)
+    else { return nil }
+    return race
+  }
+
+  private func remarks(onRace race: [Election], decay: Int) -> [Draft] {
+    let (last, ranked) = (race[race.count - 1].candidacies[0], race.sorted { $0.term < $1.term })
+    let (highest, lower) = (ranked[ranked.count - 1], race.filter { $0 != ranked[ranked.count - 1] })
+    var drafts = [Draft(StandAtOnce(elections: race), at: last.start, node: last.node, Weight.start(isContest: true))]
+    let losers = lower.map { $0.candidacies[0] }
+    if let final = losers.max(by: { $0.end ?? .never < $1.end ?? .never }), let end = final.end {
+      let remark = AreOutranked(elections: lower, by: highest)
+      drafts.append(Draft(remark, at: max(end, last.start), node: final.node, Weight.noMajority))
+    }
+    return lessened(drafts + [episodes.victory(in: highest).map(remark(on:))].compactMap(\.self), by: decay)
+  }
+
+  private func lessened(_ drafts: [Draft], by decay: Int) -> [Draft] {
+    drafts.map { draft in
+      var draft = draft
+      draft.weight -= decay
+      return draft
+    }
   }
 
   /// Who stands first, so that a remark on this election and those after it has a lane; nil where that node is left out.
@@ -98,11 +138,7 @@ extension Story {
     } else if election.outcome != .open, !episodes.hasLeader(in: election.term) {
       if let tally = remark(onTallyOf: election) { drafts.append(tally) }
     }
-    return drafts.map { draft in
-      var draft = draft
-      draft.weight -= decay
-      return draft
-    }
+    return lessened(drafts, by: decay)
   }
 
   func remark(onStartOf election: Election, after previous: Election?) -> Draft {

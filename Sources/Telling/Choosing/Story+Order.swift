@@ -44,7 +44,8 @@ extension Moment {
     case let step as TakesStep: self.init(.note, text: step.milestone.text)
     case let remark as AuthorNotes: self.init(.note, text: remark.note.text)
     case is RuleBroken, is ForbiddenRead, is MoreRulesBroken: self.init(.violation)
-    case is Stands, is StandsAgain, is SeveralStand, is MissesHeartbeats, is LosesPatience, is PreparesBallot,
+    case is Stands, is StandsAgain, is SeveralStand, is StandAtOnce, is MissesHeartbeats, is LosesPatience,
+      is PreparesBallot,
       is Outbids,
       is StandsInVain, is StandsBehindCut, is StandsAsTold, is IsSetBack, is RivalsFail:
       self.init(.state, roles: [.candidate])

@@ -55,7 +55,8 @@ extension Remark {
     case let back as ComesBack where back.outage.isDown: .restart
     case let cut as LeaderCut where !cut.division.reachesMajority: .isolation
     case is AsksFirst: .preVote
-    case is Stands, is SeveralStand, is MissesHeartbeats, is LosesPatience, is StandsBehindCut: .candidacy
+    case is Stands, is SeveralStand, is StandAtOnce, is MissesHeartbeats, is LosesPatience, is StandsBehindCut:
+      .candidacy
     case let begun as PreparesBallot: begun.ballot.asked == nil ? .retry : .candidacy
     case let split as VotesSplit where split.loss == nil && split.couldBeWon: .tie
     case is Outbids, is OutbidEachOther: .duel

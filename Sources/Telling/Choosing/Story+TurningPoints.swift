@@ -46,6 +46,12 @@ extension Story {
         return nil
       }
       return RemarkHeads(remark: all.count > 1 ? GoDownTogether(outages: all) : down)
+    case let back as ComesBack where !facts.isImported:
+      let all = facts.outages.filter {
+        $0.stretch.to == draft.at && !$0.stretch.isOpen && isShown($0.node) && !facts.runsIntoAnother($0)
+      }
+      guard all.allSatisfy({ $0.isDown == back.outage.isDown }) else { return nil }
+      return RemarkHeads(remark: all.count > 1 ? ComeBackTogether(outages: all) : back)
     default: return RemarkHeads(remark: draft.sentence)
     }
   }

@@ -107,7 +107,7 @@ struct OutagePasses: Remark {
   let outage: Outage
 
   func told(in words: Wording) -> Prose {
-    let back = "\(outage.kind == .pause ? "wakes" : "is back") after \(Wording.length(of: outage.stretch))"
+    let back = "\(outage.kind == .pause ? "wakes" : "is back") \(words.time(after: outage.stretch))"
     let end = outage.stretch.isOpen ? "is still \(outage.kind == .pause ? "paused" : "down") at the end" : back
     return say("", words.fall(withReason: outage), ", and \(end).")
   }

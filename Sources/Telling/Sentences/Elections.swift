@@ -18,6 +18,32 @@ struct SeveralStand: Remark {
   }
 }
 
+/// "H, C and B time out within 7 ms and prepare ballots 8, 11 and 10."
+struct StandAtOnce: Remark {
+  /// Each has one candidate; in the order of their starts.
+  let elections: [Election]
+
+  func told(in words: Wording) -> Prose {
+    let rivals = elections.map { $0.candidacies[0] }
+    return say(
+      "\(words.opening(rivals.map(\.node))) \(words.standTogether(rivals)) and \(words.stand.many) ",
+      words.terms(elections.map(\.term)), ".")
+  }
+}
+
+/// "H and B get no majority: C’s ballot 11 is higher."
+struct AreOutranked: Remark {
+  let elections: [Election]
+  let by: Election
+
+  func told(in words: Wording) -> Prose {
+    let (losers, rival) = (elections.map { $0.candidacies[0].node }, by.candidacies[0].node)
+    return say(
+      "\(words.opening(losers)) \(losers.count == 1 ? "gets" : "get") ", "no \(words.majority)",
+      ": \(words.possessive(rival)) \(words.term(by.term)) is higher.")
+  }
+}
+
 /// "C misses two heartbeats of A, times out and stands in t2."
 struct MissesHeartbeats: Remark {
   let election: Election

@@ -234,13 +234,20 @@ struct OutAlready: Remark {
   }
 }
 
+extension Wording {
+  /// "after 500 ms" or "at once": when a node is back from an outage. Logs may have both ends within one stamp.
+  func time(after outage: Stretch) -> String {
+    outage.length == .zero && !outage.isEarlier && !isOfLogs ? "at once" : "after \(Self.length(of: outage))"
+  }
+}
+
 /// "A is back after 500 ms", "A wakes after 500 ms", "A is heard again after 500 ms", where only logs tell.
 struct ComesBack: Remark {
   let outage: Outage
 
   func told(in words: Wording) -> Prose {
     let verb = outage.kind == .pause ? "wakes" : outage.provenance == .logged ? "is back" : "is heard again"
-    return say("", "\(words.name(outage.node)) \(verb)", " after \(Wording.length(of: outage.stretch)).")
+    return say("", "\(words.name(outage.node)) \(verb)", " \(words.time(after: outage.stretch)).")
   }
 }
 
@@ -256,7 +263,7 @@ struct ComeBackTogether: Remark {
     let areExact = !words.isOfLogs && !stretches.contains(where: \.isEarlier)
     let length =
       Set(stretches).count == 1
-      ? " after \(Wording.length(of: stretches[0]))"
+      ? " \(words.time(after: stretches[0]))"
       : areExact ? " after \(Wording.span(lengths[0]...lengths[lengths.count - 1]))" : ""
     // Names come in the order of the lengths that are told.
     let nodes = outages.sorted {
