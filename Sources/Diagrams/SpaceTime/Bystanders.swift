@@ -4,9 +4,10 @@ import Scenes
 import Telling
 import Timelines
 
-/// The nodes that never lead and have no part in the enlargement, as one row below the lanes of an overview; or in a story, as one column before them.
+/// The nodes that never lead and have no part in the enlargement, as one row below or above the lanes of an overview; or in a story, as one column before them.
 struct Bystanders {
   let nodes: [NodeID]
+  private(set) var isAbove = false
 
   /// What the row adds to a plot, in pixels.
   static let height = 28.0
@@ -24,6 +25,12 @@ struct Bystanders {
       })
     else { return nil }
     self.nodes = nodes.sorted()
+  }
+
+  /// Nil where there are none, or a cut parts one of them from the first of `lanes`.
+  init?(_ nodes: Set<NodeID>, above lanes: [NodeID], of story: DrawnRun) {
+    self.init(nodes, below: lanes.reversed(), of: story)
+    isAbove = true
   }
 
   /// "followers throughout", or what else is true of all of them.

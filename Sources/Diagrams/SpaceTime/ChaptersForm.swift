@@ -42,7 +42,12 @@ struct ChaptersForm {
       story.dialect.capabilities.has(.decree) || plots.flatMap(\.overview.callouts).count == told.callouts.count,
       whole.arrows.allSatisfy({ !$0.isLost || drawn.contains($0) })
     else { return nil }
-    (overview, self.whole) = (told.with(plots.flatMap(\.overview.callouts)), whole)
+    // The row of all ballots shows where a proposer turns to another value.
+    let pause = plots[0].zoom.part.to...max(plots[1].zoom.part.from, plots[0].zoom.part.to)
+    let turns = told.telling(of: []).callouts.filter { turn in
+      turn.tellsAdoption && pause.lowerBound < turn.at && turn.at < pause.upperBound
+    }
+    (overview, self.whole) = (told.with(plots[0].overview.callouts + turns + plots[1].overview.callouts), whole)
   }
 
   /// Of a run without a gist; nil where it has no ``Rows``, or a remark lies on neither.
@@ -72,7 +77,9 @@ struct ChaptersForm {
     var y = page.drawHeader(SpaceTimeFigure.headline(overview.story, options), subtitle, on: &canvas)
     var (panels, discs) = ([Panel](), Discs.each(of: overview.remarks)[...])
     if overview.story.showsGist, overview.story.dialect.capabilities.has(.decree) {
-      let (panel, bottom) = drawBallots(from: y, on: &canvas)
+      let between = discs.filter { disc in !plots.contains { $0.zoom.part.contains(disc.at) } }
+      discs.removeAll { disc in between.contains { $0.first == disc.first } }
+      let (panel, bottom) = drawBallots(with: Array(between), from: y, on: &canvas)
       (panels, y) = ([panel], bottom + Self.air)
     }
     for (index, plot) in plots.enumerated() {
@@ -115,7 +122,7 @@ struct ChaptersForm {
   }
 
   /// All ballots on the lanes of their proposers, without messages.
-  private func drawBallots(from y: Double, on canvas: inout Canvas) -> (Panel, Double) {
+  private func drawBallots(with discs: [Discs.Disc], from y: Double, on canvas: inout Canvas) -> (Panel, Double) {
     let story = overview.story
     let (proposers, first) = (story.facts.elections.flatMap(\.candidates), plots[0].zoom.frame.order)
     let rivals = (first + overview.order.filter { !first.contains($0) }).filter(proposers.contains)
@@ -130,6 +137,6 @@ struct ChaptersForm {
     ).frame
     var style = overview.style(ribbon: Metrics.rightRibbon, labels: .none, hasBars: false, below: top)
     (style.terms, style.hasClients, style.axisName) = (.own, false, "whole duel")
-    return frame.drawPanel(style, [], [], from: top, shades: plots.map(\.zoom.shown), overview.page, on: &canvas)
+    return frame.drawPanel(style, [], discs, from: top, shades: plots.map(\.zoom.shown), overview.page, on: &canvas)
   }
 }

@@ -332,7 +332,7 @@ struct DrawnRun {
         if again.start <= to { arrows.append(again) }
       }
     }
-    fanOutCompanions()
+    arrows.estimateOpenEnds(after: timeline.header.end)
     // Messages are numbered in the order of their sends, so that long runs are mostly in order already.
     func place(_ arrow: borrowing Arrow) -> (Instant, Int, Instant) { (arrow.start, arrow.message, arrow.end) }
     if arrows.indices.dropFirst().contains(where: { place(arrows[$0]) < place(arrows[$0 - 1]) }) {
@@ -343,19 +343,6 @@ struct DrawnRun {
   /// None where a file says that it has waited since before it was sent.
   private func wait(of arrow: Arrow, until receipt: Int) -> Elapsed {
     timeline.wait(ofEvent: receipt).flatMap { $0 <= arrow.end - arrow.start ? $0 : nil } ?? .zero
-  }
-
-  /// Messages that left together on one link and are still on their way have no end that is known. With one estimate for all, each
-  /// would hide the one before.
-  private mutating func fanOutCompanions() {
-    var counts: [[Int64]: Int64] = [:]
-    for index in arrows.indices where arrows[index].fate == .onItsWay && arrows[index].end > timeline.header.end {
-      let arrow = arrows[index]
-      let departure = [Int64(arrow.source.index), Int64(arrow.target.index), arrow.start.microseconds]
-      let before = counts[departure, default: 0]
-      counts[departure] = before + 1
-      arrows[index].end = arrow.end + Elapsed(microseconds: (arrow.end - arrow.start).microseconds * before / 3)
-    }
   }
 
   private func words(of message: Message) -> Arrow.Names {

@@ -6,7 +6,7 @@ import Timelines
 struct EnlargedGist {
   /// With its lanes in their order, and the remarks that are left.
   let overview: Overview
-  /// Who shares a row below the lanes.
+  /// Who shares a row beside the lanes.
   let bystanders: Bystanders?
   /// One, or two side by side.
   let zooms: [ZoomPanel]
@@ -71,10 +71,8 @@ struct EnlargedGist {
       passage = passage.lastRound(of: gist, in: story)
       told = told.withoutRemarks(sparedBy: passage)
     }
-    let needed = Set(
-      gist.arrows.filter { $0.isLostByChance && !story.isAside($0) || told.tellsDeposition(by: $0) }.flatMap {
-        [$0.source, $0.target]
-      })
+    let troubles = gist.arrows.filter { $0.isLostByChance && !story.isAside($0) || told.tellsDeposition(by: $0) }
+    let needed = Set(troubles.flatMap { [$0.source, $0.target] })
     let fewer = passage.without(passage.listeners(in: told, during: story, but: needed))
     let arranged = fewer.absent.isEmpty ? nil : told.untangled(for: fewer)
     let overview = arranged?.0 ?? told.untangled(for: passage.essentials(in: story))
@@ -82,8 +80,12 @@ struct EnlargedGist {
     let pair = shown.firstRound(of: gist, in: story).flatMap { overview.enlargements(of: $0, beside: shown) }
     guard let zooms = pair ?? overview.enlargement(of: shown).map({ [$0] }) else { return nil }
     let lanes = overview.order.count - (arranged == nil ? 0 : fewer.absent.count)
+    // What is enlarged, or is one of many losses, is no line above.
+    let lines = troubles.filter { !zooms.flatMap(\.arrows).contains($0) || told.tellsDeposition(by: $0) }
+    let ticks = GistStrip.commonLosses(among: gist.arrows, in: told)
+    let above = Set(lines.filter { !ticks.contains($0) }.flatMap { [$0.source, $0.target] })
     if let (few, row) = overview.withLanesOfClient
-      ?? overview.withOneFollower(of: zooms[0].frame.order, beside: needed, ofLanes: lanes)
+      ?? overview.withOneFollower(of: zooms[0].frame.order, beside: above, ofLanes: lanes)
     {
       (self.overview, bystanders, self.zooms) = (few, row, zooms)
       return

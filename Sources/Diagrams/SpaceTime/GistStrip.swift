@@ -127,7 +127,7 @@ struct GistStrip {
           return false
         }
         return stopped.contains(arrow.message) && !overview.isCrowdedOut(arrow, on: lanes)
-          && !(isEnlarged && arrow.messageClass == .ask)
+          && !(isEnlarged && arrow.messageClass == .ask && overview.story.severance == nil)
       }
       if overview.story.piercesWall(arrow, among: lanes) { return false }
       // What ends a lead is seen in both plots: above, the ribbon would end for no reason.

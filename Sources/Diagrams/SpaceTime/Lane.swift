@@ -103,7 +103,8 @@ struct Lane {
       role == .unknown || role == .follower && isConcluded ? .unknown : .up(role)
     }
     func close(at instant: Instant) -> Stretch? {
-      guard instant > began else { return nil }
+      // A node that is back at once has been down all the same.
+      guard instant > began || condition.isDown && instant == began && instant > story.from else { return nil }
       return Stretch(condition: condition, from: began, to: instant, provenance: provenance, isConcluded: isConcluded)
     }
     var startTerm: Term?
@@ -132,7 +133,7 @@ struct Lane {
       default: continue
       }
       guard next != condition else { continue }
-      if event.time > began, let stretch = close(at: event.time) { stretches.append(stretch) }
+      if let stretch = close(at: event.time) { stretches.append(stretch) }
       condition = next
       provenance = event.provenance
       isConcluded = event.kind == .state && isUnprinted

@@ -147,6 +147,9 @@ enum Legend {
     {
       entries.append(refusalEntry(panels, theme))
     }
+    if panels.contains(where: { $0.marks.contains(where: $0.isUnwanted) }) {
+      entries.append(clientEntry("done, after the client has given up", theme.muted, Panel.dashOfUnwanted))
+    }
     if marks.contains(where: { $0.kind == .miss }) { entries.append(missEntry(theme)) }
     entries += waitEntries(panels, theme)
     if marks.contains(where: { $0.kind == .hindrance }) {

@@ -78,11 +78,12 @@ extension Overview {
   /// The nodes that are down or paused from before an enlargement to its end, and have no line in it: the overview shows them.
   private func deadLanes(of zoom: ZoomPanel) -> [NodeID] {
     let ends = Set(zoom.arrows.flatMap { [$0.source, $0.target] })
-    guard options.nodes.isEmpty, ends.count > 2, story.facts.transaction == nil,
-      !story.facts.cuts.contains(where: { $0.stretch.from <= zoom.part.to && zoom.part.from <= $0.stretch.to })
-    else { return [] }
+    guard options.nodes.isEmpty, ends.count > 2, story.facts.transaction == nil else { return [] }
+    let cuts = story.facts.cuts.filter { $0.stretch.from <= zoom.part.to && zoom.part.from <= $0.stretch.to }
+    // A wall needs a lane on either side.
+    let alone = cuts.flatMap(\.sides).filter(ends.isDisjoint).joined()
     return zoom.frame.order.filter { node in
-      !ends.contains(node)
+      !ends.contains(node) && !alone.contains(node)
         && Lane(node, in: zoom.part).stretches.allSatisfy { $0.condition.isDown || $0.condition == .paused }
         && !(zoom.part.nodeEvents[node] ?? []).contains { zoom.part.contains($0.time) }
     }
@@ -102,11 +103,14 @@ extension Overview {
       lanes.filter { $0 == all.manager || all.ends[Int($0.index)] ?? .never >= part.from }
     }
     let needed = Set(zoom.arrows.flatMap { [$0.source, $0.target] } + signed + told + holders + (undecided ?? []))
-    let plain = Lane.Condition.up(undecided == nil ? .follower : .member)
-    let busy = lanes.filter { needed.contains($0) || Lane($0, in: part).stretches.contains { $0.condition != plain } }
+    // Who only looks for a leader, or asks whether it might stand, has no part in what others decide.
+    let plain: [Lane.Condition] = undecided == nil ? [.up(.follower), .up(.preCandidate)] : [.up(.member)]
+    let busy = lanes.filter { node in
+      needed.contains(node) || Lane(node, in: part).stretches.contains { !plain.contains($0.condition) }
+    }
     let sides = story.facts.cuts.filter { $0.stretch.from < part.to && part.from < $0.stretch.to }.flatMap(\.sides)
     let alone = sides.filter { !$0.contains(where: busy.contains) }.joined()
-    return busy.count < 3 ? [] : lanes.filter { !busy.contains($0) && !alone.contains($0) }
+    return busy.count < 2 ? [] : lanes.filter { !busy.contains($0) && !alone.contains($0) }
   }
 
   /// A passage of one round, and a wider one beside it; nil where the page is too narrow.

@@ -51,16 +51,27 @@ extension Overview {
       facts.violations.isEmpty, let crash = facts.outages.first, crash.isDown, crash.stretch.isOpen,
       !story.arrows.contains(where: \.isLostByChance)
     else { return nil }
-    let lead = facts.leaderships[1]
-    let gathered = story.messages(electing: lead, after: [])
-    let nodes = Set(gathered.flatMap { [$0.source, $0.target] })
-    let news = story.arrows.filter { story.isGreeting($0) && $0.source == lead.node && nodes.contains($0.target) }
-    let calls = story.localEvents.map(\.event).filter { $0.kind == .state && $0.term == lead.term }
-    guard let first = calls.first(where: { nodes.contains($0.node) })?.time, let last = news.map(\.end).max(),
-      first > crash.stretch.from, gathered.allSatisfy({ $0.start >= first }), last <= story.to,
-      lead.stretch.from - first < story.typicalLatency * 8
+    guard let change = story.viewChange(to: facts.leaderships[1]), change.window.from > crash.stretch.from else {
+      return nil
+    }
+    return withFirstCommits.ofKeyMessages.enlargement(of: change.arrows, in: change.window)
+  }
+
+  /// The same among a few incidents, of the one view that begins in `window`. Nil where a remark tells of something else there.
+  func viewChange(in window: ZoomWindow) -> Passage? {
+    let facts = story.facts
+    let leads = facts.leaderships.dropFirst().filter { window.contains($0.stretch.from) }
+    guard story.showsIncidents, story.mayRearrange, !story.keepsEnds, story.nodes.count > 5,
+      facts.hasFaultsAmongPrimaries, leads.count == 1, var change = story.viewChange(to: leads[0])
     else { return nil }
-    return withFirstCommits.ofKeyMessages.enlargement(of: gathered + news, in: ZoomWindow(from: first, to: last))
+    let ends = Set(change.arrows.flatMap { [$0.source, $0.target] })
+    let told = callouts.filter { window.contains($0.at) }
+    guard told.allSatisfy({ change.window.contains($0.at) && !$0.tellsLoss && $0.node.map(ends.contains) == true })
+    else { return nil }
+    // A primary that has not heard of it is what makes two.
+    let stale = facts.leaderships.filter { $0.stretch.holds(at: leads[0].stretch.from) }.map(\.node)
+    change.absent = Set(story.nodes).subtracting(ends.union(stale))
+    return change
   }
 
   /// Of a ``DrawnRun/loneRecovery``, the answers that it needs, enough to meet any majority, with their questions. That of the primary is among them, and the
@@ -96,6 +107,22 @@ extension DrawnRun {
       !arrows.contains(where: \.isLostByChance)
     else { return nil }
     return recovery
+  }
+
+  /// The majority with which a primary begins its view, from the first call for it to the news of it. Nil where nodes consent before they have
+  /// entered that view, or that takes long.
+  fileprivate func viewChange(to lead: Leadership) -> Passage? {
+    let gathered = messages(electing: lead, after: [])
+    let nodes = Set(gathered.flatMap { [$0.source, $0.target] })
+    let news = arrows.filter {
+      isGreeting($0) && $0.source == lead.node && $0.start == lead.stretch.from && nodes.contains($0.target)
+    }
+    let calls = localEvents.map(\.event).filter { $0.kind == .state && $0.term == lead.term }
+    guard let first = calls.first(where: { nodes.contains($0.node) })?.time, let last = news.map(\.end).max(),
+      gathered.allSatisfy({ $0.start >= first }), last <= to, lead.stretch.from - first < typicalLatency * 8,
+      last - lead.stretch.from < typicalLatency * 8
+    else { return nil }
+    return Passage(window: ZoomWindow(from: first, to: last), arrows: gathered + news)
   }
 
   /// In order of sending; none where some consent has come before this part, or none is seen.

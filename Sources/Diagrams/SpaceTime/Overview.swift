@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Telling
@@ -48,13 +49,13 @@ struct Overview {
     annotations = AnnotationRow(options.annotations, story, time, canvas)
   }
 
-  /// The five that matter most, one more for a second and a third takeover, and all that the author wrote. What the strip shows is not said again, nor are the start and the prelude told.
+  /// The five that matter most, one more for a second and a third takeover, what the headline presupposes, and all that the author wrote. What the strip shows is not said again, nor are the start and the prelude told.
   /// Where a remark counts the faults that others have not told, all stay.
   private static func weightiest(of callouts: [Callout], in story: DrawnRun) -> [Callout] {
     guard story.facts.outages.count <= 4, !story.isChronicle else { return callouts }
     let prelude = story.endOfPrelude
     let ranked = callouts.indices.filter { index in
-      !callouts[index].tellsVacancy && !callouts[index].isAuthors
+      !callouts[index].tellsVacancy && !callouts[index].isAuthors && !story.isPremise(callouts[index])
         && (callouts[index].at > story.from || story.firstFault == story.from || story.keepsEnds)
         && (prelude.map { callouts[index].at > $0 } ?? true)
     }
@@ -63,7 +64,8 @@ struct Overview {
       story.caption.isAboutIncidents || !story.facts.membershipChanges.isEmpty ? story.facts.leaderships.count - 1 : 0
     // Who annotates a run reads it closely.
     let kept = ranked.prefix(!story.facts.notes.isEmpty ? 8 : (2...3).contains(takeovers) ? 4 + takeovers : 5)
-    return callouts.indices.filter { kept.contains($0) || callouts[$0].isAuthors }.map { callouts[$0] }
+    return callouts.indices.filter { kept.contains($0) || callouts[$0].isAuthors || story.isPremise(callouts[$0]) }.map
+    { callouts[$0] }
   }
 
   /// The same with its lanes in an order in which `arrows` are easily followed, unless the order was asked for.
@@ -131,7 +133,8 @@ struct Overview {
     func rank(_ node: NodeID) -> (Int, NodeID) {
       (node == tries.nodes.first ? 0 : node == tries.nodes.last ? 2 : 1, node)
     }
-    return narrowed(to: busyLanes(and: tries.nodes).sorted { rank($0) < rank($1) })
+    return narrowed(
+      to: busyLanes(and: tries.nodes + nodes(namedIn: callouts.filter(\.tellsTally))).sorted { rank($0) < rank($1) })
   }
 
   /// Above an enlargement: the same on the lanes of those who lead, stand, fall, have a remark or are `needed`, and of one follower, which
@@ -141,7 +144,9 @@ struct Overview {
   func withOneFollower(of enlarged: [NodeID], beside needed: Set<NodeID>, ofLanes count: Int) -> (Overview, Bystanders)?
   {
     guard options.nodes.isEmpty, !story.isChronicle, story.facts.hasRoles, story.hasRoutineReplies else { return nil }
-    let standing = story.facts.elections.filter { story.contains($0.start) }.flatMap(\.candidates)
+    // Where primaries take turns, everybody takes part in every change.
+    let elections = story.dialect.capabilities.hasVotes ? story.facts.elections : []
+    let standing = elections.filter { story.contains($0.start) }.flatMap(\.candidates)
     let busy = busyLanes(and: needed + standing)
     // One that stands below the others leaves the row of those who are like it on its side of any cut.
     let below = order.drop { $0 != busy.last }.dropFirst()
@@ -158,7 +163,7 @@ struct Overview {
         && story.facts.cuts.allSatisfy { $0.sides.contains { $0.contains(node) && $0.count * 2 > story.nodes.count } }
     }
     let ways = (hasRival && busy.count > 2 ? [busy] : []) + [lanes]
-    return ways.lazy.filter { $0.count + 2 <= count }.compactMap(narrowed).first
+    return ways.lazy.filter { $0.count + 2 <= count }.compactMap(narrowedKeepingOrder).first
   }
 
   /// The same on these lanes, with all other nodes in a row below; nil where they cannot stand there.
@@ -166,6 +171,15 @@ struct Overview {
     guard let row = Bystanders(Set(order).subtracting(lanes), below: lanes, of: story) else { return nil }
     var overview = self
     overview.order = lanes + row.nodes
+    return (overview, row)
+  }
+
+  /// With the row above the lanes where it cannot stand below them: an enlargement has their order already.
+  func narrowedKeepingOrder(to lanes: [NodeID]) -> (Overview, Bystanders)? {
+    if let below = narrowed(to: lanes) { return below }
+    guard tries == nil, let row = Bystanders(Set(order).subtracting(lanes), above: lanes, of: story) else { return nil }
+    var overview = self
+    overview.order = row.nodes + lanes
     return (overview, row)
   }
 

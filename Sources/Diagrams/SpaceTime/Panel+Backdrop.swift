@@ -81,12 +81,8 @@ extension DrawnRun {
 }
 
 extension Panel {
-  /// The heads of the pale lines.
-  var backdropHeads: [Rect] {
-    (backdrop.map(\.visible) + stubs.map(\.line)).map {
-      Segment($0.end.toward($0.start, by: min(12 / max($0.length, 1), 1)), $0.end).bounds
-    }
-  }
+  /// The heads of the pale lines, and the signs of stubs.
+  var backdropHeads: [Rect] { backdrop.map(\.visible.head) + stubs.compactMap(\.sign) }
 
   /// Shades the lane from whose place key messages are seen, from before its name on.
   func shadeWitness(from start: Double, on canvas: inout Canvas) {
@@ -127,6 +123,11 @@ extension Panel {
     (pen.color, pen.width, pen.length) = (color.over(style.paper), 0.9, 6.5)
     return pen
   }
+}
+
+extension Segment {
+  /// Its last pixels, which a small head covers.
+  var head: Rect { Segment(end.toward(start, by: min(12 / max(length, 1), 1)), end).bounds }
 }
 
 extension Panel.Pen {

@@ -14,7 +14,8 @@ extension Panel {
     let isPhase =
       story.showsGist && !story.isDuel && (story.dialect.capabilities.has(.decree) || isAmongMany) && !arrow.isAnswer
     guard story.showsKeyMessages,
-      isPhase || arrow.messageClass == .ask || story.isGreeting(arrow) && arrow.detail.isEmpty,
+      isPhase || arrow.messageClass == .ask
+        || story.isGreeting(arrow) && (arrow.detail.isEmpty || axes.orientation == .right),
       arrow.fate == .received, story.facts.liars.isEmpty, story.timeline.nodes.count > 3
     else { return false }
     func isAlike(_ other: Arrow) -> Bool {
@@ -76,7 +77,7 @@ extension Panel {
   /// Whether it is the consent by which its receiver leads, commits or decides, in a gist that shows a majority of them.
   func completesQuorum(_ arrow: Arrow) -> Bool {
     guard stressesVotes && arrow.messageClass == .yes || stressesAcknowledgements && arrow.messageClass == .ok,
-      story.facts.transaction == nil, arrow.fate == .received
+      story.facts.transaction == nil || story.hasOnlyVotes && !story.isAborted, arrow.fate == .received
     else { return false }
     let consents = arrows.map(\.arrow).filter {
       $0.target == arrow.target && $0.messageClass == arrow.messageClass && $0.fate == .received && $0.end <= arrow.end
@@ -206,9 +207,9 @@ extension DrawnRun {
     return tally(quorum.members.count, of: quorum.voters.first?.count ?? timeline.nodes.count)
   }
 
-  /// Both numbers include who counts. A hub that waits for everybody has "all 6" of six others: its own voice is none that it waits for.
+  /// Both numbers include who counts. A hub or a manager that waits for everybody has "all 6" of six others: its own voice is none that it waits for.
   private func tally(_ voices: Int, of nodes: Int) -> String {
-    voices == nodes && hub != nil ? "all \(nodes - 1)" : "\(voices) of \(nodes)"
+    voices == nodes && (hub != nil || hasOnlyVotes) ? "all \(nodes - 1)" : "\(voices) of \(nodes)"
   }
 
   /// By the message that completes it: how many of all nodes a gathering has of which a remark tells.

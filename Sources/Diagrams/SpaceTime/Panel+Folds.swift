@@ -25,7 +25,7 @@ extension Panel {
     if case .repeats = fold.tear { return true }
     // Side by side in an enlargement, or in a row along a chain, two kinds of tears would be a riddle.
     guard axes.orientation == .down, !story.showsChains else { return false }
-    return fold.tear == .quiet && undrawn(in: fold).contains { $0.messageClass == .append && $0.start > fold.from }
+    return fold.tear == .quiet && undrawn(in: fold).contains { $0.messageClass == .append && $0.start >= fold.from }
   }
 
   /// The messages that are under way in what is quiet for a picture of key messages.
@@ -57,7 +57,7 @@ extension Panel {
       let whose = senders.count > 1 ? " of \(Wording.count(senders.count, who, plural: who))" : ""
       let counted =
         count == 1
-        ? "one \(kind)round in these \(length)" : "\(count.formattedWithSeparators) \(kind)rounds\(whose) in \(length)"
+        ? "\(length) with one \(kind)round" : "\(count.formattedWithSeparators) \(kind)rounds\(whose) in \(length)"
       // "2 rounds" alone would be a riddle, and single messages among equals are no rounds.
       let areRounds = story.facts.hasRoles || count < rounds.count
       return (kind.isEmpty || !areRounds ? [] : [counted]) + leftOut

@@ -172,7 +172,10 @@ extension Panel {
   }
 
   private func drawWords(of mark: MarkLayout, with placer: inout LabelPlacer, on canvas: inout Canvas) {
-    let (words, color) = (words(of: mark), isDissent(mark) ? canvas.theme.ink : self.color(of: mark.kind, canvas.theme))
+    let (words, theme) = (words(of: mark), canvas.theme)
+    let color =
+      isDissent(mark)
+      ? theme.ink : isStale(mark) ? theme.fail : isUnwanted(mark) ? theme.muted : self.color(of: mark.kind, theme)
     guard !words.isEmpty else { return }
     let isLeading = story.showsGist && axes.orientation == .right && mark.kind == .request
     // Above the answer to an earlier request, a command would seem to be acknowledged.

@@ -11,6 +11,7 @@ extension Panel {
     guard let first = mark.words.first, !stageSays(mark) else { return [] }
     if let defeat = words(ofDefeat: mark, saying: first) { return defeat }
     if isStale(mark) { return words(ofAnswer: mark, saying: "\(first), stale") + ["\(first): stale"] + mark.words }
+    if isUnwanted(mark) { return ["\(first), too late", "too late", "late"] }
     if repeatsRequest(mark) { return ["ok"] }
     if let wait = longWait(before: mark) { return ["\(first), waited \(wait)", "\(first), waited"] + mark.words }
     // The answer to the client and the broadcast of that step both say what is decided.
@@ -49,12 +50,19 @@ extension Panel {
       && marks.contains { $0.kind == .request && $0.node == mark.node && $0.words.first == mark.words.first }
   }
 
+  /// Whether it is a success in a step that answers only clients who wait no longer.
+  func isUnwanted(_ mark: MarkLayout) -> Bool {
+    guard mark.kind == .response(succeeded: true) else { return false }
+    let answered = story.facts.requests.filter { $0.answered?.at == mark.at && $0.answered?.node == mark.node }
+    return !answered.isEmpty && answered.allSatisfy { $0.wait?.givenUp ?? .never < mark.at }
+  }
+
   func isRead(answeredAt instant: Instant) -> Bool {
     story.facts.requests.contains { $0.answered?.at == instant && story.facts.isRead($0) }
   }
 
   /// Whether it is the answer to a stale read, and the only one of its instant, where the headline is about such a read.
-  private func isStale(_ mark: MarkLayout) -> Bool {
+  func isStale(_ mark: MarkLayout) -> Bool {
     guard mark.kind == .response(succeeded: true), let focus = story.caption.focus,
       [focus, mark.at].allSatisfy(isRead(answeredAt:))
     else { return false }

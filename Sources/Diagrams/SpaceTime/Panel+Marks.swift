@@ -78,6 +78,9 @@ extension Panel {
     }
   }
 
+  /// Of an answer that comes when its client has given up.
+  static let dashOfUnwanted = [1.5, 1.8]
+
   /// A short arrow from outside onto the lane, or from the lane to the outside.
   private func drawClient(_ mark: MarkLayout, _ name: String, on canvas: inout Canvas) {
     guard let outside = mark.outside else { return }
@@ -86,6 +89,8 @@ extension Panel {
     if case .response(let succeeded) = mark.kind, !succeeded {
       color = canvas.theme.fail
       dash = [3, 2]
+    } else if isUnwanted(mark) {
+      (color, dash) = (canvas.theme.muted, Self.dashOfUnwanted)
     }
     let isRequest = mark.kind == .request
     let (start, tip) = isRequest ? (outside, mark.point) : (mark.point, outside)

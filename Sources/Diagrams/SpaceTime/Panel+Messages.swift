@@ -141,7 +141,7 @@ extension Panel {
     if penWeight == .gist, layout.arrow.messageClass == .other,
       arrows.count(where: { $0.arrow.departure == layout.arrow.departure }) > 4
     {
-      (pen.width, pen.color) = (1.1, pen.color == theme.ink ? theme.muted : pen.color)
+      pen.width = 1.25
     }
     if story.isChronicle {
       (pen.width, pen.length) = (1.5, 7.5)

@@ -77,13 +77,9 @@ extension Panel {
     }
   }
 
-  /// The messages that are never taken, since their target stays paused. A bar ends their lines.
+  /// The messages that are overdue and never taken: their target stays paused, or something holds them up. A bar ends their lines.
   var leftWaiting: [ArrowLayout] {
-    let pauses = story.facts.outages.filter { $0.kind == .pause && $0.stretch.isOpen }
-    return arrows.filter { layout in
-      layout.arrow.fate == .onItsWay && layout.arrow.end <= story.to && layout.pieces.last?.length ?? 0 > 4
-        && pauses.contains { $0.node == layout.arrow.target && $0.stretch.from <= layout.arrow.end }
-    }
+    arrows.filter { $0.arrow.fate == .onItsWay && $0.arrow.end <= story.to && $0.pieces.last?.length ?? 0 > 4 }
   }
 
   /// Beside the ribbon of a story's leader, the lease under which it answers the read that the headline is about.

@@ -249,8 +249,8 @@ struct Panel {
   /// Whether it is the panel of a gist whose time runs right and in which every line is to be followed.
   var isLabelledGist: Bool { story.showsGist && axes.orientation == .right && style.labels == .all }
 
-  /// Whether the vote that elects is told from the others: in a story of few nodes its remark beside it is enough.
-  var stressesVotes: Bool { isLabelledGist || stressesAcknowledgements && story.timeline.nodes.count > 5 }
+  /// Whether the vote that elects is told from the others: in a story of three nodes it is the first.
+  var stressesVotes: Bool { isLabelledGist || stressesAcknowledgements && story.timeline.nodes.count > 3 }
 
   /// Whether acknowledgements are few enough to be drawn strong: in the story of a gist as well.
   var stressesAcknowledgements: Bool { story.showsGist && style.labels == .all }

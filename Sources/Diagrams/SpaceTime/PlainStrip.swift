@@ -9,7 +9,7 @@ import Timelines
 struct PlainStrip {
   /// With its lanes in their order.
   private(set) var overview: Overview
-  /// Who shares a row below the lanes.
+  /// Who shares a row beside the lanes.
   private(set) var bystanders: Bystanders?
   /// None or one.
   private(set) var zooms: [ZoomPanel]
@@ -44,8 +44,11 @@ struct PlainStrip {
     if long == nil, busiest == nil { torn = shorter }
     var overview = (torn ?? plain).shortening(
       plain.arrows.filter { busiest?.contains($0.start) != false && !allToAll.contains($0.message) })
+    let change = busiest.flatMap(plain.viewChange)
+    if let change { overview = overview.untangled(for: change.arrows) }
     func enlargement(under overview: Overview) -> ZoomPanel? {
-      long == nil ? busiest.flatMap(overview.enlargement) : overview.enlargementOfLongChain
+      change.flatMap(overview.withFirstCommits.ofKeyMessages.enlargement)
+        ?? (long == nil ? busiest.flatMap(overview.enlargement) : overview.enlargementOfLongChain)
     }
     var zoomed = enlargement(under: overview)
     // The order of all nodes may be their rank, and is not given up for the lines between a few.
@@ -60,7 +63,7 @@ struct PlainStrip {
     (self.overview, lines, ticks) = (overview, plain.arrows, RoundTicks(overview))
     let spared = zoomed == nil ? takeChains() : nil
     let crowds = spared == nil ? spareCrowds(allToAll) : []
-    let idle = busiest.map { foldBystanders(beside: $0) } ?? []
+    let idle = (busiest.map { foldBystanders(beside: $0) } ?? []) + foldFollowers()
     // Key messages may end before others do.
     let last = self.overview.time.windows.last?.to ?? whole.to
     let isCut = plain.story.to < whole.to || (spared != nil || torn != nil) && last < whole.to
@@ -147,6 +150,21 @@ struct PlainStrip {
       guard let upsideDown = fewer.enlargement(of: window) else { return [] }
       zooms = [upsideDown.sparing(votes)]
     }
+    return take(row, in: fewer)
+  }
+
+  /// Above the enlargement of one of a few incidents, gives one row to the nodes that only follow like one that keeps its lane; returns their ticks.
+  private mutating func foldFollowers() -> [Arrow] {
+    guard let zoom = zooms.first, overview.story.showsIncidents, bystanders == nil else { return [] }
+    let ends = Set(lines.flatMap { [$0.source, $0.target] })
+    let folded = overview.withFirstCommits.withOneFollower(
+      of: zoom.frame.order, beside: ends, ofLanes: overview.order.count)
+    guard let (fewer, row) = folded else { return [] }
+    return take(row, in: fewer)
+  }
+
+  /// Returns the ticks that have no lanes any more.
+  private mutating func take(_ row: Bystanders, in fewer: Overview) -> [Arrow] {
     let idle = ticks.arrows.filter { row.nodes.contains($0.target) }
     (overview, bystanders, ticks) = (fewer, row, ticks.removing(idle))
     return idle

@@ -10,7 +10,7 @@ struct RightFrame {
   let order: [NodeID]
   let time: TimeMap
   let gap: Double
-  /// The nodes that share a row below the lanes.
+  /// The nodes that share a row beside the lanes.
   var bystanders: Bystanders?
   var client: ClientLane?
   /// Whether a disc has room between a wall and a lane.
@@ -171,15 +171,30 @@ struct RightFrame {
   func roomBelow(for discs: [Discs.Disc]) -> Double {
     if story.enclosures(among: order).contains(where: { $0.placeOfWords(among: order)?.isBelow == true }) { return 42 }
     // Between the last lane and a bundle, the wait of a successor may be measured.
-    if bystanders != nil, story.facts.leaderships.dropFirst().contains(where: { $0.node == order.last }) { return 38 }
+    if bystanders?.isAbove == false, story.facts.leaderships.dropFirst().contains(where: { $0.node == order.last }) {
+      return 38
+    }
     return order.count > 3 && discs.contains { $0.node ?? story.victor(at: $0.at) == order.last } ? 38 : 30
   }
 
-  /// Draws discs, lanes, messages and axis from `y` on; returns the panel and the y below its axis.
+  /// What their row takes, in pixels. Above the lanes it has the air of these.
+  var roomOfBystanders: (above: Double, below: Double) {
+    guard let bystanders else { return (0, 0) }
+    return bystanders.isAbove ? (Bystanders.height - 8, 0) : (0, Bystanders.height)
+  }
+
+  /// Draws their row at the edge of a plot that ends at its axis, and returns what words keep off.
+  func drawBystanders(between top: Double, and axis: Double, on canvas: inout Canvas) -> [Rect] {
+    guard let bystanders else { return [] }
+    return [bystanders.draw(at: bystanders.isAbove ? top + 14 : axis - 22, time, story, on: &canvas)]
+  }
+
+  /// Draws discs, lanes, messages and axis from `top` on; returns the panel and the y below its axis.
   func drawPanel(
-    _ style: Panel.Style, _ arrows: [Arrow], _ discs: [Discs.Disc], from y: Double,
+    _ style: Panel.Style, _ arrows: [Arrow], _ discs: [Discs.Disc], from top: Double,
     shades: [(from: Instant, to: Instant)] = [], ticks: RoundTicks? = nil, _ page: Page, on canvas: inout Canvas
   ) -> (Panel, Double) {
+    let y = top + roomOfBystanders.above
     let hasClients = style.hasClients && hasClientsAtTop || style.leavesRoomForClients
     // Above the first lane there may be words on an overwritten entry.
     let hasWords = !style.isOverview && story.overwritingOfHeadline.map { $0.node == order.first } ?? false
@@ -193,9 +208,9 @@ struct RightFrame {
         canvas: canvas)
       axes = LaneSpacing(of: even).eased ?? axes
     }
-    let bottom = (axes.positions.last ?? y) + roomBelow(for: discs) + (bystanders == nil ? 0 : Bystanders.height)
+    let bottom = (axes.positions.last ?? y) + roomBelow(for: discs) + roomOfBystanders.below
     for shade in shades {
-      let rect = Rect(minX: time.position(shade.from), minY: y + 2, maxX: time.position(shade.to), maxY: bottom)
+      let rect = Rect(minX: time.position(shade.from), minY: top + 2, maxX: time.position(shade.to), maxY: bottom)
       canvas.fill(.rect(rect), canvas.theme.panel, Tag(.panel, style: "enlarged below"), in: .ground)
       // So narrow a tint is not seen.
       guard rect.width < 3 else { continue }
@@ -221,7 +236,7 @@ struct RightFrame {
     drawNames(axes, on: &canvas)
     panel.shadeWitness(from: 10, on: &canvas)
     var boxes = (ticks?.draw(on: panel, &canvas) ?? []) + (client?.draw(above: panel, on: &canvas) ?? [])
-    if let row = bystanders?.draw(at: bottom - 22, time, story, on: &canvas) { boxes.append(row) }
+    boxes += drawBystanders(between: top, and: bottom, on: &canvas)
     panel.draw(on: &canvas, avoiding: boxes, with: discs, page) { [panel] discs, canvas in
       drawDiscs(panel.atCrosses(discs), y: y + 12, reach: hasClients ? 35 : 19, page, on: &canvas)
     }

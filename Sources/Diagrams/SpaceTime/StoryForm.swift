@@ -65,7 +65,7 @@ struct StoryForm {
     }
     let callouts = SpaceTimeFigure.callouts(story, options).inOrderOfCrosses(in: story)
     var first: Scene?
-    var best: (scene: Scene, cost: Double)?
+    var best: (form: StoryForm, scene: Scene, panels: [Panel], cost: Double)?
     for way in StoryPlan.ways(for: story, options, hasRemarks: !callouts.isEmpty, isForced: isForced) {
       if let best, best.cost <= way.handicap + StoryFlaws.negligible { break }
       guard let plan = way.plan() else { continue }
@@ -85,24 +85,23 @@ struct StoryForm {
         if !plan.grid.hasMargin || story.nodes.count <= 3 { first = first ?? scene }
         continue
       }
-      guard way.handicap.isFinite else {
-        return StoryFlaws.isSound(panels, in: scene) ? scene : form.flatter(canvas) ?? scene
-      }
+      guard way.handicap.isFinite else { return form.mended(scene, panels, canvas) }
       let cost = way.handicap + StoryFlaws.cost(of: panels, in: scene)
-      if cost < best?.cost ?? .infinity { best = (scene, cost) }
+      if cost < best?.cost ?? .infinity { best = (form, scene, panels, cost) }
     }
-    return best?.scene ?? (isForced ? first : nil)
+    return best.map { $0.form.mended($0.scene, $0.panels, canvas) } ?? (isForced ? first : nil)
   }
 
-  /// The story at a slightly smaller scale at which it is sound; nil where none is.
-  private func flatter(_ canvas: Canvas) -> Scene? {
+  /// Its scene; where that is not sound, the story at a slightly smaller scale at which it is, if there is one.
+  private func mended(_ scene: Scene, _ panels: [Panel], _ canvas: Canvas) -> Scene {
+    if StoryFlaws.isSound(panels, in: scene) { return scene }
     for share in [0.93, 0.86, 0.79] {
       let form = StoryForm(
         story: story, whole: whole, options: options, plan: plan.flattened(to: share), callouts: callouts)
-      guard let (scene, panels) = form.scene(canvas) else { continue }
-      if StoryFlaws.isSound(panels, in: scene), form.isLabelled(scene, panels) { return scene }
+      guard let (flatter, panels) = form.scene(canvas) else { continue }
+      if StoryFlaws.isSound(panels, in: flatter), form.isLabelled(flatter, panels) { return flatter }
     }
-    return nil
+    return scene
   }
 
   /// Whether the name of each lane stands above it, in however many lines.

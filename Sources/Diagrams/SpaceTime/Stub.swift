@@ -3,38 +3,63 @@ import Scenes
 import Telling
 import Timelines
 
-/// The end of a message that sets off a sign or a key message, and for whose line there is no room: it fades out towards its sender.
+/// One end of a message that has no line, which fades out towards the other: the head of one that sets off a sign or a key message, or the
+/// start of an answer that no majority needs or nobody hears.
 struct Stub {
   let arrow: Arrow
-  /// To the tip of its head.
+  /// From where it has faded to its lane.
   let line: Segment
+  let hasHead: Bool
+  /// Whether it is lost, and can have been where it has faded.
+  fileprivate(set) var hasCross = false
 
   /// In pixels.
   private static let length = (least: 15.0, most: 40.0)
   /// From other lines, and from where they end; in pixels.
   private static let air = 7.0
-  /// With more of the way to the next lane it would seem to come from there.
-  private static let mostOfGap = 0.48
+  /// With more of the way to the next lane it would seem to come from there, or to end there.
+  private static let mostOfGap = (ofHead: 0.48, ofStart: 0.72)
 
   /// Nil where too little of it keeps off `lines`.
-  fileprivate init?(_ layout: ArrowLayout, on axes: Axes, beside lines: [Segment]) {
-    guard layout.reachesTarget, let last = layout.pieces.last, last.length > 0 else { return nil }
-    let (lane, rise) = (axes.across(layout.arrow.target), axes.across(last.start - last.end))
-    let gap = axes.positions.map { ($0 - lane) * (rise < 0 ? -1 : 1) }.filter { $0 > 0 }.min() ?? 0
-    let room = (Self.mostOfGap * gap - abs(axes.across(last.end) - lane)) * last.length / max(abs(rise), 1)
-    let length = min(Self.length.most, last.length, room)
-    guard length >= Self.length.least else { return nil }
-    let line = Segment(last.end.toward(last.start, by: length / last.length), last.end)
+  fileprivate init?(endOf layout: ArrowLayout, on axes: Axes, beside lines: [Segment]) {
+    guard layout.reachesTarget, let last = layout.pieces.last,
+      let line = Self.end(of: last, at: layout.arrow.target, on: axes, within: Self.mostOfGap.ofHead)
+    else { return nil }
     // What it sets off begins at its head.
     let isClear = lines.allSatisfy { other in
       [0, 0.2, 0.4, 0.6].allSatisfy { other.distance(to: line.point(at: $0)) >= Self.air }
         && (other.end - line.end).length >= Self.air
     }
     guard isClear else { return nil }
-    (arrow, self.line) = (layout.arrow, line)
+    (arrow, self.line, hasHead) = (layout.arrow, line, true)
   }
 
-  fileprivate static func draw(_ line: Segment, _ pen: Panel.Pen, paper: Color, _ tag: Tag, on canvas: inout Canvas) {
+  /// Nil where it would lie along one of `lines`. It may cross them: without it, its node would seem to stay silent.
+  fileprivate init?(startOf layout: ArrowLayout, on axes: Axes, beside lines: [Segment]) {
+    guard let first = layout.pieces.first,
+      let line = Self.end(
+        of: Segment(first.end, first.start), at: layout.arrow.source, on: axes, within: Self.mostOfGap.ofStart),
+      !lines.contains(where: { other in [0, 0.6].allSatisfy { other.distance(to: line.point(at: $0)) < Self.air / 2 } })
+    else { return nil }
+    (arrow, self.line, hasHead) = (layout.arrow, line, false)
+  }
+
+  /// The last part of a line that ends at the lane of `node`, within a share of the gap beside that; nil where that is a speck.
+  private static func end(of line: Segment, at node: NodeID, on axes: Axes, within share: Double) -> Segment? {
+    let (lane, rise) = (axes.across(node), axes.across(line.start - line.end))
+    let gap = axes.positions.map { ($0 - lane) * (rise < 0 ? -1 : 1) }.filter { $0 > 0 }.min() ?? 0
+    let room = (share * gap - abs(axes.across(line.end) - lane)) * line.length / max(abs(rise), 1)
+    let length = min(Self.length.most, line.length, room)
+    return length < Self.length.least ? nil : Segment(line.end.toward(line.start, by: length / line.length), line.end)
+  }
+
+  fileprivate func lies(within window: TimeMap.Window, on axes: Axes) -> Bool {
+    [line.start, line.end].map(axes.along).allSatisfy((window.start...window.end).contains)
+  }
+
+  /// - Parameter line: its own, or that of its sample in the legend.
+  fileprivate func draw(along line: Segment, _ pen: Panel.Pen, paper: Color, _ tag: Tag, on canvas: inout Canvas) {
+    guard hasHead else { return drawStart(line, pen, paper: paper, tag, on: &canvas) }
     var pale = pen
     for (part, strength) in [0.18, 0.34, 0.5].enumerated() {
       canvas.stroke(
@@ -45,14 +70,64 @@ struct Stub {
     (pale.color, pale.width, pale.length) = (pen.color.opacity(0.68).over(paper), 1.1, 6.5)
     pale.drawPale([Segment(line.point(at: 0.5), line.end)], paper: paper, tag, on: &canvas)
   }
+
+  /// A tapering stroke, since dashes would leave too little of it; to a small cross where it is lost.
+  private func drawStart(_ line: Segment, _ pen: Panel.Pen, paper: Color, _ tag: Tag, on canvas: inout Canvas) {
+    let way = (line.end - line.start) * (1.1 / line.length)
+    let half = Point(-way.y, way.x)
+    canvas.fill(
+      .polyline([line.start, line.end + half, line.end - half], closed: true), pen.color.opacity(0.7).over(paper), tag,
+      in: tag.kind == .legend ? .mark : .band)
+    guard hasCross else { return }
+    canvas.stroke(.cross(in: Self.cross(at: line.start)), canvas.theme.fail, width: 1.4, tag, in: .mark)
+  }
+
+  private static func cross(at tip: Point) -> Rect { Rect(center: tip, width: 5, height: 5) }
+
+  /// What words keep off beside its line: a head or a cross.
+  var sign: Rect? {
+    if hasHead { return line.head }
+    return hasCross ? Self.cross(at: line.start).inset(by: -2) : nil
+  }
 }
 
 extension Panel {
+  func stubs(by layouter: ArrowLayouter) -> [Stub] {
+    guard style.labels == .all else { return [] }
+    return story.showsGist ? startsOfSparedAnswers(by: layouter) : endsOfCauses(by: layouter)
+  }
+
+  /// Of nodes that are seen to be asked: the consents that come after a majority that is drawn; and in a story those to an entry that find its leader down.
+  private func startsOfSparedAnswers(by layouter: ArrowLayouter) -> [Stub] {
+    let (drawn, known) = (arrows.map(\.arrow), Set((arrows + backdrop).map(\.arrow.message)))
+    let requests = drawn.filter { !$0.isAnswer && $0.fate == .received }
+    let late = drawn.filter(completesQuorum).flatMap { last in
+      let round = requests.first { $0.arrival == last.departure && $0.source == last.target }?.departure
+      return requests.filter { $0.departure == round }.compactMap(story.answer).filter {
+        !$0.isLost && $0.messageClass == last.messageClass && $0.end >= last.end
+      }
+    }
+    let entries = requests.filter { axes.orientation == .down && $0.messageClass == .append && !$0.detail.isEmpty }
+    let unheard = entries.compactMap(story.answer).filter { $0.messageClass == .ok && $0.fate == .lost(.down) }
+    let lines = (arrows + backdrop).flatMap(\.pieces)
+    return layouter.layouts(of: Set(late + unheard).filter { !known.contains($0.message) }.map(\.self).inOrderOfSending)
+      .compactMap { Stub(startOf: $0, on: axes, beside: lines) }
+      .filter { stub in axes.time.windows.contains { stub.lies(within: $0, on: axes) } }
+      .map(crossed)
+  }
+
+  /// No cross stands where its target is still up.
+  private func crossed(_ stub: Stub) -> Stub {
+    var stub = stub
+    let loss = stub.arrow.loss(story.facts.cuts, lanes[stub.arrow.target])
+    stub.hasCross = loss.map { axes.time.position($0.lowerBound) <= axes.along(stub.line.start) } ?? false
+    return stub
+  }
+
   /// Among key messages with words: for the decisions, commits, steps and lines whose causes have no line. None where stages say what
   /// nodes wait for, or the ribbon of a change of view.
-  func stubs(by layouter: ArrowLayouter) -> [Stub] {
-    guard story.showsChains, style.labels == .all, story.coins == nil, stagedStretches.isEmpty, quietStages.isEmpty
-    else { return [] }
+  private func endsOfCauses(by layouter: ArrowLayouter) -> [Stub] {
+    guard story.showsChains, story.coins == nil, stagedStretches.isEmpty, quietStages.isEmpty else { return [] }
     let causality = Causality(story)
     var known = Set((arrows + backdrop).map(\.arrow.message))
     let signs = marks.filter { [.decision, .commit].contains($0.kind) || $0.isMilestone }
@@ -65,12 +140,10 @@ extension Panel {
     let lines = (arrows + backdrop).flatMap { $0.pieces + $0.ghosts }
     let stubs = layouter.layouts(of: causes).reduce(into: [Stub]()) { stubs, layout in
       // Two that begin at one place would be a fork.
-      guard let stub = Stub(layout, on: axes, beside: lines + stubs.map(\.line)),
+      guard let stub = Stub(endOf: layout, on: axes, beside: lines + stubs.map(\.line)),
         !stubs.contains(where: { ($0.line.start - stub.line.start).length < 16 }),
         !marks.contains(where: { $0.outside.map { stub.line.distance(to: $0) < 12 } ?? false }),
-        axes.time.windows.contains(where: {
-          $0.start <= axes.along(stub.line.start) && axes.along(stub.line.end) <= $0.end
-        })
+        axes.time.windows.contains(where: { stub.lies(within: $0, on: axes) })
       else { return }
       stubs.append(stub)
     }
@@ -89,8 +162,8 @@ extension Panel {
 
   func drawStubs(on canvas: inout Canvas) {
     for stub in stubs {
-      let tag = Tag(.decoration, message: stub.arrow.message, style: "stub")
-      Stub.draw(stub.line, pen(of: stub, canvas.theme), paper: style.paper, tag, on: &canvas)
+      let tag = Tag(.decoration, message: stub.arrow.message, style: stub.hasHead ? "stub" : "start of an answer")
+      stub.draw(along: stub.line, pen(of: stub, canvas.theme), paper: style.paper, tag, on: &canvas)
     }
   }
 
@@ -102,17 +175,40 @@ extension Panel {
   }
 }
 
+extension DrawnRun {
+  /// What the target of a request sends back as it takes that. O(log messages).
+  fileprivate func answer(to request: Arrow) -> Arrow? {
+    arrows[arrows.partitioningIndex { $0.start >= request.end }...].prefix { $0.start == request.end }.first {
+      $0.isAnswer && ($0.source, $0.target) == (request.target, request.source) && !$0.isDuplicate
+    }
+  }
+}
+
 extension Legend {
-  /// "end of an undrawn “ready”".
+  /// "end of an undrawn “ready”", "answer not needed for the majority".
   static func stubEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
-    guard let panel = panels.first(where: { !$0.stubs.isEmpty }), let first = panel.stubs.first else { return [] }
-    let isOfOneType = panels.flatMap(\.stubs).allSatisfy { $0.arrow.type == first.arrow.type }
-    let words = "end of an undrawn \(isOfOneType ? "“\(first.arrow.kindWord)”" : "message")"
-    return [
-      Page.LegendEntry(words: words, swatchWidth: 26) { canvas, point in
-        let line = Segment(point + Point(0, 4), point + Point(26, -4))
-        Stub.draw(line, panel.pen(of: first, theme), paper: theme.paper, Tag(.legend), on: &canvas)
+    let all = panels.flatMap { panel in panel.stubs.map { (stub: $0, panel: panel) } }
+    let samples = [all.first { !$0.stub.hasCross }, all.first(where: \.stub.hasCross)].compactMap(\.self)
+    return samples.map { stub, panel in
+      Page.LegendEntry(words: words(of: stub, among: panels), swatchWidth: 26) { canvas, point in
+        let (left, right) = (point + Point(0, 4), point + Point(26, -4))
+        let line = stub.hasHead ? Segment(left, right) : Segment(right, left)
+        stub.draw(along: line, panel.pen(of: stub, theme), paper: theme.paper, Tag(.legend), on: &canvas)
       }
-    ]
+    }
+  }
+
+  private static func words(of stub: Stub, among panels: [Panel]) -> String {
+    if stub.hasCross { return "answer to a node that is down" }
+    if panels.flatMap(\.stubs).contains(where: { $0.arrow.isLost && !$0.hasCross }) {
+      return "answer that changes nothing"
+    }
+    guard stub.hasHead else {
+      // The entry of pale requests stands beside it, and says the rest.
+      let follows = panels.contains { $0.backdrop.contains { !$0.arrow.isAnswer } }
+      return follows ? "start of such an answer" : "answer not needed for the majority"
+    }
+    let isOfOneType = panels.flatMap(\.stubs).allSatisfy { $0.arrow.type == stub.arrow.type }
+    return "end of an undrawn \(isOfOneType ? "“\(stub.arrow.kindWord)”" : "message")"
   }
 }

@@ -123,7 +123,8 @@ struct TextureForm {
     let reading =
       bars.isEmpty
       ? "" : !story.isChronicle ? usual : overview.time.folds.isEmpty && !bars.areTicks ? "Bars count messages. " : ""
-    let (top, y) = overview.drawHead(reading: reading, on: &canvas)
+    let (top, rows) = overview.drawHead(reading: reading, on: &canvas)
+    let y = rows + frame.roomOfBystanders.above
     let allAbove = Discs(overview.remarks, enlarged: zooms).above
     var style = overview.style(ribbon: Self.ribbon, labels: .none, hasBars: true, below: top)
     style.leftToEnlargement = zooms.first.flatMap {
@@ -149,8 +150,8 @@ struct TextureForm {
     let axes = frame.axes(firstLane: y + first, bars: reaches)
     let bottom =
       (axes.positions.last ?? y) + max(frame.roomBelow(for: allAbove), (reaches.last?.behind ?? 0) + 6)
-      + (frame.bystanders == nil ? 0 : Bystanders.height)
-    drawShades(from: y + 2, to: bottom, on: &canvas)
+      + frame.roomOfBystanders.below
+    drawShades(from: rows + 2, to: bottom, on: &canvas)
     if story.showsGist {
       // Where most elections are won, pills would cover the ribbons of the winners.
       let elections = story.facts.elections
@@ -162,7 +163,7 @@ struct TextureForm {
     let told = story.isChronicle ? overview.withoutRemarks(saidBy: panel.outageLengths) : overview
     let discs = Discs(told.remarks, enlarged: zooms)
     var boxes = bars.draw(on: panel, &canvas)
-    if let row = frame.bystanders?.draw(at: bottom - 18, frame.time, story, on: &canvas) { boxes.append(row) }
+    boxes += frame.drawBystanders(between: rows, and: bottom + 4, on: &canvas)
     frame.drawNames(axes, on: &canvas)
     var loose = 0
     panel.draw(on: &canvas, avoiding: boxes, with: discs.above, overview.page) { discs, canvas in

@@ -72,12 +72,13 @@ struct VoteMatrix {
       election in
       election.candidacies.map { Row(term: election.term, candidacy: $0, outcome: election.outcome) }
     }.filter { $0.candidacy.start <= story.to && overview.order.contains($0.candidacy.node) }
+    let told = overview.callouts.compactMap(\.tallied).prefix(1)
     func rank(_ row: Row) -> Int {
       let isEnlarged = enlarged.contains { $0.from <= row.candidacy.start && row.candidacy.start <= $0.to }
       let isWon = if case .won = row.outcome { true } else { false }
       // Below an enlargement the table is for what the overview cannot show.
       let (won, failed) = enlarged.isEmpty ? (1, 2) : (2, 1)
-      return isEnlarged ? 0 : isWon ? won : row.candidacy.votes.isEmpty ? 3 : failed
+      return isEnlarged || told.contains(row.term) ? 0 : isWon ? won : row.candidacy.votes.isEmpty ? 3 : failed
     }
     // There the page is long already, and the later of equals are the story.
     let needed = max(

@@ -26,6 +26,13 @@ extension DrawnRun {
     return kept.map(close).max().map { Gist.Exchange(arrows: kept, from: exchange.from, to: min($0, exchange.to)) }
   }
 
+  /// Whether the headline cannot be understood without it: it tells of the write that a stale read misses, or of the turn to the value that ends a duel.
+  func isPremise(_ callout: Callout) -> Bool {
+    if isDuel { return callout.tellsAdoption }
+    guard let stale = facts.staleReads.first(where: { $0.read.completed == caption.focus }) else { return false }
+    return callout.at == stale.write.completed
+  }
+
   /// When the write was asked for that the stale read of the headline misses, or that its refused read would have missed.
   fileprivate var missedWriteOfHeadline: Instant? {
     guard let focus = caption.focus else { return nil }
