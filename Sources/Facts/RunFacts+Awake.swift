@@ -15,10 +15,10 @@ extension RunFacts {
     return parts.sorted { $0.stretch.from < $1.stretch.from }
   }
 
-  /// Whether the next outage of its node begins as it ends, so that the node does not come back from it: a pause that a crash ends is
-  /// not woken from. O(outages).
-  package func runsIntoAnother(_ outage: Outage) -> Bool {
-    outages.contains { $0.node == outage.node && $0 != outage && $0.stretch.from == outage.stretch.to }
+  /// Whether it is a pause that a crash or a stop ends: its node does not wake from it. O(outages).
+  package func isCutShort(_ outage: Outage) -> Bool {
+    outage.kind == .pause
+      && outages.contains { $0.node == outage.node && $0.isDown && $0.stretch.from == outage.stretch.to }
   }
 }
 

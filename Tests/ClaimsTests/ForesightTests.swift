@@ -25,7 +25,7 @@ struct ForesightTests {
   /// Sentences that become true with a loss, a last answer or a last copy, whose instant they do not name.
   private static let untimed: [any Remark.Type] = [
     NoMajority.self, PreparedFirst.self, ReachesNoMajority.self, VotesLost.self, VotesSplit.self, AllPrepared.self,
-    ReportsCommand.self,
+    ReportsCommand.self, AreOutranked.self,
   ]
 
   @Test(arguments: TruthTests.protocols, ["swarm", "storm"])

@@ -48,7 +48,9 @@ struct LegendTests {
       }
     }
     // A pale line is mixed with its ground, which in an enlargement is not that of the legend. The paper in a hollow head is no ink.
-    let pale = scene.items.filter { ["backdrop", "stub"].contains($0.tag.style) }.compactMap(Mark.init).map(\.ink)
+    let pale = scene.items.filter { ["backdrop", "stub", "start of an answer"].contains($0.tag.style) }.compactMap(
+      Mark.init
+    ).map(\.ink)
     func isUsed(_ ink: Ink) -> Bool {
       inks.contains(ink) || ink.color == scene.background
         || pale.contains { $0.isDashed == ink.isDashed && $0.color.difference(from: ink.color, seenWith: .normal) < 4 }

@@ -103,7 +103,8 @@ struct NoLooseEndTests: SpaceTimeCases {
   @Test func `the last vote for a commit says that it is`() throws {
     let pictures = try pictures(of: "two-phase-commit")
     let bare = pictures.filter { !text(.label, in: $0.scene).contains("all \($0.run.nodes.count - 1)") }
-    #expect(bare.count <= 2, "\(bare.map(\.call))")
+    // Among seven lanes and more the words may have no room.
+    #expect(bare.count <= 3 && bare.allSatisfy { $0.run.nodes.count > 6 }, "\(bare.map(\.call))")
   }
 
   @Test(arguments: ["raft", "multi-paxos", "swim"], seeds)
@@ -152,10 +153,31 @@ struct NoLooseEndTests: SpaceTimeCases {
     #expect(races > 10)
   }
 
+  @Test func `a higher ballot is blamed only where the loser has heard of one`() throws {
+    var blamed = 0
+    for seed in 0..<120 as Range<UInt64> {
+      let cut = seed % 3 == 0 ? ["at: 0ms, partition: [[etcd-1], [others]]"] : []
+      let run = try ownRun(of: "multi-paxos", seed: seed, seconds: 1, loss: seed % 3 == 1 ? 25 : 0, cut)
+      for remark in Caption(of: RunFacts(of: run, in: library)).callouts where remark.text.plain.hasSuffix("is higher.")
+      {
+        blamed += 1
+        let losers = run.nodeIDs.filter { remark.text.plain.prefix { $0 != ":" }.contains(run.name($0)) }
+        for loser in losers {
+          let own = run.events.first { $0.kind == .state && $0.node == loser && $0.role == .candidate }?.term
+          let heard = run.events.filter { $0.kind == .receive && $0.node == loser && $0.time <= remark.at }
+          #expect(heard.contains { run.message($0.message).term > own ?? .unknown }, "\(seed): \(remark.text.plain)")
+        }
+      }
+    }
+    #expect(blamed > 5)
+  }
+
   @Test func `a table of votes has the split vote of which a remark tells`() throws {
     var tables = 0
-    for seed in 0..<150 as Range<UInt64> {
-      let scene = try scene(run("raft-leader-isolated", seed: 63_900 + seed, ["nodes": "\(5 + seed % 5)"]))
+    for seed in 0..<3_000 as Range<UInt64> {
+      let run = try run("raft-leader-isolated", seed: seed, ["nodes": "\(5 + seed % 3)"])
+      guard RunFacts(of: run, in: library).elections.count(where: { $0.outcome == .split }) > 1 else { continue }
+      let scene = try scene(run)
       let told = text(.note, in: scene)
       guard scene.saysWhole("candidacies"), let term = told.firstMatch(of: /split vote in (t\d+)/)?.1 else { continue }
       tables += 1

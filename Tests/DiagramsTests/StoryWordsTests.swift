@@ -62,8 +62,13 @@ struct StoryWordsTests: SpaceTimeCases {
   }
 
   @Test func `a tally without a message says whose vote it is`() throws {
+    let run = try run(written: "{protocol: multi-paxos, nodes: 5, duration: 600ms, network: {loss: 25%}}", seed: 5)
+    #expect(try scene(run).saysWhole("A counts one promise, its own."))
+  }
+
+  @Test func `a rival whose promises are not drawn is told to get no majority`() throws {
     let (run, scene) = try story("multi-paxos-failover", nodes: 5, seed: 5_722)
-    #expect(scene.saysWhole("A counts one promise, its own."))
+    #expect(scene.saysWhole("A gets no majority"))
     #expect(!drawn(.yes, of: run, in: scene).contains { run.name($0.target) == "A" })
   }
 

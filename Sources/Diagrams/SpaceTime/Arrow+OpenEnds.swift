@@ -17,7 +17,9 @@ extension [Arrow] {
     for arrow in self where arrow.fate == .received { latencies[Ends(of: arrow)] = arrow.landing - arrow.start }
     for index in overdue {
       guard let latency = latencies[Ends(of: self[index])], self[index].start + latency > end else { continue }
-      self[index].end = self[index].start + latency
+      // It must not seem to arrive.
+      let flown = end - self[index].start
+      self[index].end = Swift.max(self[index].start + latency, end + Elapsed(microseconds: flown.microseconds / 4))
     }
   }
 

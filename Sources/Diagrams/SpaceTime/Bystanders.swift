@@ -14,7 +14,7 @@ struct Bystanders {
   /// What the column takes from the lanes of a story, in pixels.
   static let width = 44.0
   /// Of the words in the row; a longer line is hard to read.
-  private static let mostLetters = 85
+  private static let mostLetters = 75
   private static let styleOfWords = "who the bystanders are"
 
   /// Nil where there are none, or a cut parts one of them from the last of `lanes`, below which they stand.
@@ -56,7 +56,9 @@ struct Bystanders {
     let room = time.unfolded(row)
     let role = role(in: story)
     let names = nodes.map { story.timeline.name($0) }.joined(separator: ", ")
-    let words = ["\(names): \(role)", role].first {
+    // Of a role in two clauses the last will do.
+    let told = "\(names): \(role)".count > Self.mostLetters ? role.split(separator: "; ").suffix(1).joined() : role
+    let words = ["\(names): \(told)", role].first {
       $0.count <= Self.mostLetters && canvas.width($0, size: Metrics.smallSize) + 40 <= room.width
     }
     let gap = (from: room.minX + 14, to: room.minX + 26 + canvas.width(words ?? "", size: Metrics.smallSize))

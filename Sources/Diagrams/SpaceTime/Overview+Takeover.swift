@@ -57,7 +57,8 @@ extension Overview {
     return withFirstCommits.ofKeyMessages.enlargement(of: change.arrows, in: change.window)
   }
 
-  /// The same among a few incidents, of the one view that begins in `window`. Nil where a remark tells of something else there.
+  /// The same among a few incidents, of the one view that begins in `window`. Nil where a remark tells of something else there, or a
+  /// consent or the news is lost by chance.
   func viewChange(in window: ZoomWindow) -> Passage? {
     let facts = story.facts
     let leads = facts.leaderships.dropFirst().filter { window.contains($0.stretch.from) }
@@ -68,6 +69,10 @@ extension Overview {
     let told = callouts.filter { window.contains($0.at) }
     guard told.allSatisfy({ change.window.contains($0.at) && !$0.tellsLoss && $0.node.map(ends.contains) == true })
     else { return nil }
+    let isHindered = story.arrows.contains {
+      $0.isLostByChance && window.contains($0.start) && ($0.messageClass == .yes || $0.start == leads[0].stretch.from)
+    }
+    guard !isHindered else { return nil }
     // A primary that has not heard of it is what makes two.
     let stale = facts.leaderships.filter { $0.stretch.holds(at: leads[0].stretch.from) }.map(\.node)
     change.absent = Set(story.nodes).subtracting(ends.union(stale))

@@ -49,25 +49,6 @@ struct Overview {
     annotations = AnnotationRow(options.annotations, story, time, canvas)
   }
 
-  /// The five that matter most, one more for a second and a third takeover, what the headline presupposes, and all that the author wrote. What the strip shows is not said again, nor are the start and the prelude told.
-  /// Where a remark counts the faults that others have not told, all stay.
-  private static func weightiest(of callouts: [Callout], in story: DrawnRun) -> [Callout] {
-    guard story.facts.outages.count <= 4, !story.isChronicle else { return callouts }
-    let prelude = story.endOfPrelude
-    let ranked = callouts.indices.filter { index in
-      !callouts[index].tellsVacancy && !callouts[index].isAuthors && !story.isPremise(callouts[index])
-        && (callouts[index].at > story.from || story.firstFault == story.from || story.keepsEnds)
-        && (prelude.map { callouts[index].at > $0 } ?? true)
-    }
-    .sorted { (story.weight(of: callouts[$1]), $0) < (story.weight(of: callouts[$0]), $1) }
-    let takeovers =
-      story.caption.isAboutIncidents || !story.facts.membershipChanges.isEmpty ? story.facts.leaderships.count - 1 : 0
-    // Who annotates a run reads it closely.
-    let kept = ranked.prefix(!story.facts.notes.isEmpty ? 8 : (2...3).contains(takeovers) ? 4 + takeovers : 5)
-    return callouts.indices.filter { kept.contains($0) || callouts[$0].isAuthors || story.isPremise(callouts[$0]) }.map
-    { callouts[$0] }
-  }
-
   /// The same with its lanes in an order in which `arrows` are easily followed, unless the order was asked for.
   func untangled(for arrows: [Arrow]) -> Overview {
     var overview = self
@@ -147,7 +128,17 @@ struct Overview {
     // Where primaries take turns, everybody takes part in every change.
     let elections = story.dialect.capabilities.hasVotes ? story.facts.elections : []
     let standing = elections.filter { story.contains($0.start) }.flatMap(\.candidates)
-    let busy = busyLanes(and: needed + standing)
+    // One row cannot be on both sides of a cut: if need be, the smaller sides keep all their lanes.
+    let apart = story.facts.cuts.flatMap { $0.sides.sorted { $0.count > $1.count }.dropFirst().joined() }
+    let ways = [[], apart].lazy.flatMap {
+      self.waysWithOneFollower(of: enlarged, beside: needed + standing + $0, standing)
+    }
+    return ways.filter { $0.count + 2 <= count }.compactMap(narrowedKeepingOrder).first
+  }
+
+  /// The lanes that are busy or `needed`, if one of the `standing` does for a follower, and those with a follower.
+  private func waysWithOneFollower(of enlarged: [NodeID], beside needed: [NodeID], _ standing: [NodeID]) -> [[NodeID]] {
+    let busy = busyLanes(and: needed)
     // One that stands below the others leaves the row of those who are like it on its side of any cut.
     let below = order.drop { $0 != busy.last }.dropFirst()
     let all = below + order.reversed().filter { !busy.contains($0) }
@@ -162,8 +153,7 @@ struct Overview {
         && !story.facts.outages.contains { $0.node == node }
         && story.facts.cuts.allSatisfy { $0.sides.contains { $0.contains(node) && $0.count * 2 > story.nodes.count } }
     }
-    let ways = (hasRival && busy.count > 2 ? [busy] : []) + [lanes]
-    return ways.lazy.filter { $0.count + 2 <= count }.compactMap(narrowedKeepingOrder).first
+    return (hasRival && busy.count > 2 ? [busy] : []) + [lanes]
   }
 
   /// The same on these lanes, with all other nodes in a row below; nil where they cannot stand there.
@@ -188,32 +178,6 @@ struct Overview {
     var all = self
     all.order = story.nodes.filter { node in !story.facts.cuts.contains { $0.sides.joined().contains(node) } }
     return all.narrowed(to: order)
-  }
-
-  /// The same without the remarks on what a passage spares, but for that which the headline is about.
-  func withoutRemarks(sparedBy passage: Passage) -> Overview {
-    var overview = self
-    // That a winner and its rivals have asked for votes goes without saying where these are not enlarged.
-    func isImplied(_ callout: Callout) -> Bool {
-      !passage.window.contains(callout.at) && !callout.isAuthors && !callout.tellsLoss
-        && !story.isFault(at: callout.at)
-        && story.facts.elections.contains { election in
-          guard case .won(let winner, let at) = election.outcome else { return false }
-          return (winner == callout.node || election.candidacies.count > 1)
-            && election.candidacies.contains { $0.start == callout.at }
-            && callouts.contains { $0.at == at && $0.weight > callout.weight }
-        }
-    }
-    overview.callouts.removeAll { $0.at != story.caption.focus && (passage.spares($0, in: story) || isImplied($0)) }
-    // Nor is the vote that elects it named, where the next remark says that it leads.
-    let told = overview.callouts
-    overview.callouts = told.indices.filter { index in
-      let at = told[index].at
-      return index == told.count - 1 || told[index + 1].at != at || passage.window.contains(at)
-        || told[index].isAuthors || told[index + 1].isAuthors
-        || !story.facts.overlaps.contains { $0.stretch.from == at }
-    }.map { told[$0] }
-    return overview
   }
 
   /// The same for these key messages alone, which get the room of the pauses between them.
@@ -310,19 +274,6 @@ struct Overview {
     return overview
   }
 
-  /// The same without the remarks on messages of which none is among `drawn`.
-  func explaining(only drawn: [Arrow]) -> Overview { with(callouts.filter { !$0.explainsNone(of: drawn) }) }
-
-  /// The same with remarks that name no message which is not among `drawn`.
-  func telling(of drawn: [Arrow]) -> Overview {
-    with(
-      explaining(only: drawn).callouts.map { callout in
-        var callout = callout
-        if !drawn.contains(where: { $0.end == callout.at }) { callout.text = callout.brief ?? callout.text }
-        return callout
-      })
-  }
-
   /// The same with its lanes in the best order for a passage, and the nodes that are absent from it in a row below the others. Nil where they cannot stand there.
   func untangled(for passage: Passage) -> (Overview, Bystanders)? {
     narrowedEitherWay(to: onLanes(of: passage).order)
@@ -331,10 +282,6 @@ struct Overview {
   /// Upside down where the others cannot stand below the lanes as they are.
   func narrowedEitherWay(to lanes: [NodeID]) -> (Overview, Bystanders)? {
     narrowed(to: lanes) ?? narrowed(to: lanes.reversed())
-  }
-
-  func nodes(namedIn remarks: [Callout]) -> [NodeID] {
-    order.filter { node in remarks.contains { $0.text.names(story.timeline.name(node)) } }
   }
 
   /// The same on about five lanes, with the others, who only follow like one of those, in a row below; nil where there are none such.
@@ -449,9 +396,4 @@ struct Overview {
     legend += [strip.staleEntry(canvas.theme), strip.unprovenEntry(canvas.theme)].compactMap(\.self)
     return page.drawLegend(legend + own.after + Legend.entry(ofIdleNodesIn: story), from: y + 10, on: &canvas)
   }
-}
-
-extension Prose {
-  /// Whether a name is one of its words, as in "F’s yes".
-  func names(_ name: String) -> Bool { plain.split { " ’,.:".contains($0) }.contains { $0 == name } }
 }

@@ -152,7 +152,7 @@ extension Panel {
     if story.showsGist, !story.isChronicle, style.labels == .none, layout.reachesTarget, story.deposes(layout.arrow) {
       (pen.width, pen.length) = (max(pen.width, 1.4), 7.5)
     }
-    if runsIntoAnother(layout) { pen.width = min(pen.width, 1.5) }
+    if isCutShort(layout) { pen.width = min(pen.width, 1.5) }
     return pen
   }
 
@@ -262,7 +262,7 @@ extension Panel {
   }
 
   /// Whether it is a yes of an enlargement that ends on one which came just before it: two bold lines would be a blot. One with a tally stays bold.
-  private func runsIntoAnother(_ layout: ArrowLayout) -> Bool {
+  private func isCutShort(_ layout: ArrowLayout) -> Bool {
     guard axes.orientation == .right, !style.isOverview, !story.showsGist, layout.arrow.messageClass == .yes,
       layout.reachesTarget, tallies[layout.arrow.message] == nil
     else { return false }

@@ -62,8 +62,9 @@ struct PlainStrip {
     zooms = [zoomed?.sparing(votes)].compactMap(\.self)
     (self.overview, lines, ticks) = (overview, plain.arrows, RoundTicks(overview))
     let spared = zoomed == nil ? takeChains() : nil
-    let crowds = spared == nil ? spareCrowds(allToAll) : []
-    let idle = (busiest.map { foldBystanders(beside: $0) } ?? []) + foldFollowers()
+    var crowds = spared == nil ? spareCrowds(allToAll) : []
+    let idle = busiest.map { foldBystanders(beside: $0) } ?? []
+    crowds += spared == nil ? foldFollowers() : []
     // Key messages may end before others do.
     let last = self.overview.time.windows.last?.to ?? whole.to
     let isCut = plain.story.to < whole.to || (spared != nil || torn != nil) && last < whole.to
@@ -153,14 +154,24 @@ struct PlainStrip {
     return take(row, in: fewer)
   }
 
-  /// Above the enlargement of one of a few incidents, gives one row to the nodes that only follow like one that keeps its lane; returns their ticks.
+  /// Above the enlargement of one of a few incidents, gives one row to the nodes that only follow like one that keeps its lane; returns their messages.
   private mutating func foldFollowers() -> [Arrow] {
     guard let zoom = zooms.first, overview.story.showsIncidents, bystanders == nil else { return [] }
-    let ends = Set(lines.flatMap { [$0.source, $0.target] })
+    // What a wall stops of one of them, it stops of the others too.
+    let ends = Set(lines.filter { $0.fate != .lost(.partition) }.flatMap { [$0.source, $0.target] })
     let folded = overview.withFirstCommits.withOneFollower(
       of: zoom.frame.order, beside: ends, ofLanes: overview.order.count)
     guard let (fewer, row) = folded else { return [] }
-    return take(row, in: fewer)
+    let stopped = lines.filter { row.nodes.contains($0.source) || row.nodes.contains($0.target) }
+    // A round that dies at a wall keeps a line, to the nearest lane that is left.
+    let substitutes = stopped.filter { !row.nodes.contains($0.source) }.compactMap { line in
+      fewer.arrows.filter { $0.departure == line.departure && $0.fate == line.fate && !row.nodes.contains($0.target) }
+        .min { abs(fewer.order.way(of: $0)) < abs(fewer.order.way(of: $1)) }
+    }
+    let added = Set(substitutes).subtracting(lines)
+    lines = (lines.filter { !stopped.contains($0) } + added).inOrderOfSending
+    // Those that are added have been counted as left out, and go on being so in place of as many others.
+    return stopped.dropLast(added.count) + take(row, in: fewer)
   }
 
   /// Returns the ticks that have no lanes any more.

@@ -53,8 +53,12 @@ enum StoryFlaws {
     }
     let silentMarks =
       panel.marks.count { !panel.words(of: $0).isEmpty } - labels.count { $0.tag.message == nil && $0.tag.style == nil }
+    // Only its words say for whom a lost message was.
+    let riddles = panel.arrows.map(\.arrow).count { lost in
+      lost.isLostByChance && !labels.contains { $0.tag.message == lost.message }
+    }
     return Double(10 * panel.broadcasts(unlabelledIn: items) + 2 * (fans.all - fans.labelled) + max(silentMarks, 0))
-      + 0.7 * Double(bare) + 6 * Double(panel.secondLines(missingIn: labels))
+      + 0.7 * Double(bare) + 6 * Double(panel.secondLines(missingIn: labels)) + 10 * Double(riddles)
   }
 
   /// The pixels by which remarks stand off their instants, and a line more for each tie that is bent.

@@ -15,6 +15,7 @@ struct Stub {
 
   /// In pixels.
   private static let length = (least: 15.0, most: 40.0)
+  fileprivate static let mostLinesBeside = 48
   /// From other lines, and from where they end; in pixels.
   private static let air = 7.0
   /// With more of the way to the next lane it would seem to come from there, or to end there.
@@ -73,11 +74,13 @@ struct Stub {
 
   /// A tapering stroke, since dashes would leave too little of it; to a small cross where it is lost.
   private func drawStart(_ line: Segment, _ pen: Panel.Pen, paper: Color, _ tag: Tag, on canvas: inout Canvas) {
-    let way = (line.end - line.start) * (1.1 / line.length)
-    let half = Point(-way.y, way.x)
-    canvas.fill(
-      .polyline([line.start, line.end + half, line.end - half], closed: true), pen.color.opacity(0.7).over(paper), tag,
-      in: tag.kind == .legend ? .mark : .band)
+    let widths = [0.4, 0.7, 1, 1.3, 1.6]
+    for (part, width) in widths.enumerated() {
+      let (from, to) = (Double(part) / Double(widths.count), Double(part + 1) / Double(widths.count))
+      canvas.stroke(
+        .line(line.point(at: from), line.point(at: to)), pen.color.opacity(0.75).over(paper), width: width, tag,
+        in: tag.kind == .legend ? .mark : .band)
+    }
     guard hasCross else { return }
     canvas.stroke(.cross(in: Self.cross(at: line.start)), canvas.theme.fail, width: 1.4, tag, in: .mark)
   }
@@ -99,6 +102,9 @@ extension Panel {
 
   /// Of nodes that are seen to be asked: the consents that come after a majority that is drawn; and in a story those to an entry that find its leader down.
   private func startsOfSparedAnswers(by layouter: ArrowLayouter) -> [Stub] {
+    // A transaction needs every vote; and in a crowd, or beside changes of the voters, words need the room.
+    guard story.facts.transaction == nil, story.facts.membershipChanges.isEmpty, arrows.count <= Stub.mostLinesBeside
+    else { return [] }
     let (drawn, known) = (arrows.map(\.arrow), Set((arrows + backdrop).map(\.arrow.message)))
     let requests = drawn.filter { !$0.isAnswer && $0.fate == .received }
     let late = drawn.filter(completesQuorum).flatMap { last in
@@ -107,7 +113,9 @@ extension Panel {
         !$0.isLost && $0.messageClass == last.messageClass && $0.end >= last.end
       }
     }
-    let entries = requests.filter { axes.orientation == .down && $0.messageClass == .append && !$0.detail.isEmpty }
+    // Their crosses would drown that of a loss by chance.
+    let mayCross = axes.orientation == .down && !drawn.contains(where: \.isLostByChance)
+    let entries = requests.filter { mayCross && $0.messageClass == .append && !$0.detail.isEmpty }
     let unheard = entries.compactMap(story.answer).filter { $0.messageClass == .ok && $0.fate == .lost(.down) }
     let lines = (arrows + backdrop).flatMap(\.pieces)
     return layouter.layouts(of: Set(late + unheard).filter { !known.contains($0.message) }.map(\.self).inOrderOfSending)
@@ -185,7 +193,7 @@ extension DrawnRun {
 }
 
 extension Legend {
-  /// "end of an undrawn “ready”", "answer not needed for the majority".
+  /// "end of an undrawn “ready”", "answer not needed for the quorum".
   static func stubEntries(_ panels: [Panel], _ theme: Theme) -> [Page.LegendEntry] {
     let all = panels.flatMap { panel in panel.stubs.map { (stub: $0, panel: panel) } }
     let samples = [all.first { !$0.stub.hasCross }, all.first(where: \.stub.hasCross)].compactMap(\.self)
@@ -206,7 +214,7 @@ extension Legend {
     guard stub.hasHead else {
       // The entry of pale requests stands beside it, and says the rest.
       let follows = panels.contains { $0.backdrop.contains { !$0.arrow.isAnswer } }
-      return follows ? "start of such an answer" : "answer not needed for the majority"
+      return follows ? "start of such an answer" : "answer not needed for the quorum"
     }
     let isOfOneType = panels.flatMap(\.stubs).allSatisfy { $0.arrow.type == stub.arrow.type }
     return "end of an undrawn \(isOfOneType ? "“\(stub.arrow.kindWord)”" : "message")"

@@ -173,7 +173,7 @@ extension Story {
     if let vacancy = chronicle.standstills(of: .outage(outage)).first {
       return OutageStopsWrites(outage: outage, vacancy: vacancy)
     }
-    if facts.runsIntoAnother(outage) { return GoesDown(outage: outage, hasLeft: false) }
+    if facts.isCutShort(outage) { return GoesDown(outage: outage, hasLeft: false) }
     return withUnharmedLeader(OutagePasses(outage: outage), during: outage.stretch)
   }
 

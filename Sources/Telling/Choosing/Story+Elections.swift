@@ -44,32 +44,43 @@ extension Story {
   }
 
   /// Where a vote binds nobody for a whole era, rivals have eras of their own: the elections from `index` on that two to four nodes begin while
-  /// the first of them stands, if none but the highest is won and nothing else is in their way.
+  /// the first of them stands, nobody leads and no cut is in force, if none but the highest is won.
   private func race(from index: Int) -> [Election]? {
     guard !words.votesAreSpent, !facts.isImported, let first = facts.elections[index].candidacies.first else {
       return nil
     }
-    let race = Array(facts.elections[index...].prefix { $0.start < first.end ?? .never }.prefix(5))
+    let race = Array(facts.elections[index...].lazy.prefix(5).prefix { $0.start < first.end ?? .never })
     let candidacies = race.flatMap(\.candidacies)
     guard (2...4).contains(race.count), Set(candidacies.map(\.node)).count == race.count,
-      candidacies.count == race.count, let highest = race.max(by: { $0.term < $1.term }),
-      highest.isWon || highest.outcome == .open, race.allSatisfy({ $0 == highest || !$0.isWon }),
-      race.allSatisfy({ episodes.lostRequests(in: $0) == nil && episodes.lostGrants(in: $0).isEmpty }),
-      episodes.isLeaderless(at: first.start)
+      candidacies.count == race.count, let highest = race.map(\.term).max(),
+      race.allSatisfy({ $0.term == highest || !$0.isWon }),
+      race.allSatisfy({ election in
+        episodes.isLeaderless(at: election.start) && !facts.cuts.contains { $0.stretch.holds(at: election.start) }
+      })
     else { return nil }
     return race
   }
 
   private func remarks(onRace race: [Election], decay: Int) -> [Draft] {
-    let (last, ranked) = (race[race.count - 1].candidacies[0], race.sorted { $0.term < $1.term })
-    let (highest, lower) = (ranked[ranked.count - 1], race.filter { $0 != ranked[ranked.count - 1] })
+    guard let highest = race.max(by: { $0.term < $1.term }), let last = race.last?.candidacies.first else { return [] }
     var drafts = [Draft(StandAtOnce(elections: race), at: last.start, node: last.node, Weight.start(isContest: true))]
-    let losers = lower.map { $0.candidacies[0] }
-    if let final = losers.max(by: { $0.end ?? .never < $1.end ?? .never }), let end = final.end {
-      let remark = AreOutranked(elections: lower, by: highest)
-      drafts.append(Draft(remark, at: max(end, last.start), node: final.node, Weight.noMajority))
+    let outranked = race.filter { $0.term < highest.term && isOutranked($0, by: highest) }
+    if let final = outranked.map({ $0.candidacies[0] }).max(by: { $0.end ?? .never < $1.end ?? .never }) {
+      let at = max(final.end ?? .zero, last.start)
+      drafts.append(Draft(AreOutranked(elections: outranked, by: highest), at: at, node: final.node, Weight.noMajority))
     }
-    return lessened(drafts + [episodes.victory(in: highest).map(remark(on:))].compactMap(\.self), by: decay)
+    return lessened(drafts + race.filter { !outranked.contains($0) }.flatMap(remarks(onCourseOf:)), by: decay)
+  }
+
+  /// Whether its candidate gives way while a rival stands or leads, with no loss and no fault in its way.
+  private func isOutranked(_ election: Election, by rival: Election) -> Bool {
+    let own = election.candidacies[0]
+    guard let end = own.end, rival.start < end, own.lostAsks.allSatisfy({ $0.at > end }),
+      own.votes.allSatisfy({ $0.lostAt ?? .never > end })
+    else { return false }
+    // One that times out again has waited in vain, for whatever reason.
+    let standsAgain = facts.elections.contains { $0.candidacies.contains { $0.node == own.node && $0.start == end } }
+    return !standsAgain && !facts.faults.contains { (own.start...end).contains($0.from) }
   }
 
   private func lessened(_ drafts: [Draft], by decay: Int) -> [Draft] {
@@ -128,7 +139,12 @@ extension Story {
     {
       return [remark(onCutOff: only.node, [election], division)]
     }
-    var drafts = [remark(onStartOf: election, after: previous)] + remarks(onLostVotesIn: election)
+    return lessened([remark(onStartOf: election, after: previous)] + remarks(onCourseOf: election), by: decay)
+  }
+
+  /// On what is lost in it, and how it ends.
+  private func remarks(onCourseOf election: Election) -> [Draft] {
+    var drafts = remarks(onLostVotesIn: election)
     if let requests = episodes.lostRequests(in: election) {
       let weight = Weight.lostVotes(haveDecided: true)
       drafts.append(Draft(RequestsLost(requests: requests), at: requests.at, node: requests.voters.last, weight))
@@ -138,7 +154,7 @@ extension Story {
     } else if election.outcome != .open, !episodes.hasLeader(in: election.term) {
       if let tally = remark(onTallyOf: election) { drafts.append(tally) }
     }
-    return lessened(drafts, by: decay)
+    return drafts
   }
 
   func remark(onStartOf election: Election, after previous: Election?) -> Draft {

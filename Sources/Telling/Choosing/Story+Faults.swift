@@ -121,7 +121,7 @@ extension Story {
         Draft(sentence, at: outage.stretch.from, node: outage.node, isWorst ? Weight.outage(0, ofLeader: true) : weight)
       )
       let isTold = recovering.contains { $0.node == outage.node && $0.stretch.from == outage.stretch.to }
-      if !outage.stretch.isOpen, !facts.runsIntoAnother(outage), !isTold, let back = remark(onReturnFrom: outage) {
+      if !outage.stretch.isOpen, !facts.isCutShort(outage), !isTold, let back = remark(onReturnFrom: outage) {
         // That is how a lock comes to have two holders.
         let less = isOfLock && back is WakesOutlived ? 0 : Weight.lessForReturn
         drafts.append(Draft(back, at: outage.stretch.to, node: outage.node, weight - less))

@@ -72,7 +72,7 @@ extension Story {
 
   /// Whether its node comes back, and no more is to be said.
   private func endsPlainly(_ outage: Outage) -> Bool {
-    !outage.stretch.isOpen && remark(onReturnFrom: outage) is ComesBack && !facts.runsIntoAnother(outage)
+    !outage.stretch.isOpen && remark(onReturnFrom: outage) is ComesBack && !facts.isCutShort(outage)
   }
 
   private func isLike(_ one: any Remark, _ other: any Remark) -> Bool {

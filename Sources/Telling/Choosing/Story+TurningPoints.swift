@@ -48,7 +48,7 @@ extension Story {
       return RemarkHeads(remark: all.count > 1 ? GoDownTogether(outages: all) : down)
     case let back as ComesBack where !facts.isImported:
       let all = facts.outages.filter {
-        $0.stretch.to == draft.at && !$0.stretch.isOpen && isShown($0.node) && !facts.runsIntoAnother($0)
+        $0.stretch.to == draft.at && !$0.stretch.isOpen && isShown($0.node) && !facts.isCutShort($0)
       }
       guard all.allSatisfy({ $0.isDown == back.outage.isDown }) else { return nil }
       return RemarkHeads(remark: all.count > 1 ? ComeBackTogether(outages: all) : back)

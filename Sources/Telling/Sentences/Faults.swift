@@ -260,7 +260,7 @@ struct ComeBackTogether: Remark {
     let areLogged = outages.allSatisfy { $0.provenance == .logged }
     let verb = outages[0].kind == .pause ? "wake" : areLogged ? "are back" : "are heard again"
     let (stretches, lengths) = (outages.map(\.stretch), outages.map(\.stretch.length).sorted())
-    let areExact = !words.isOfLogs && !stretches.contains(where: \.isEarlier)
+    let areExact = !words.isOfLogs && !stretches.contains(where: \.isEarlier) && lengths[0] > .zero
     let length =
       Set(stretches).count == 1
       ? " \(words.time(after: stretches[0]))"
