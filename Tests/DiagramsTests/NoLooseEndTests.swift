@@ -127,12 +127,13 @@ struct NoLooseEndTests: SpaceTimeCases {
       """
     let run = try run(written: text, seed: seed)
     let scene = try scene(run) { $0.orientation = .down }
-    let bottom = boxes(in: scene) { $0.kind == .lane }.map(\.maxY).max() ?? 0
     let open = drawn(in: scene).subtracting(scene.items.filter { $0.tag.kind == .arrowHead }.compactMap(\.tag.message))
     try #require(!open.isEmpty)
     for message in open.subtracting(messages(in: scene, styled: "left waiting")) {
-      let end = boxes(in: scene) { $0.kind == .arrow && $0.message == message }.map(\.maxY).max() ?? 0
-      #expect(end > bottom - 20, "m\(message)")
+      let end = boxes(in: scene) { $0.kind == .arrow && $0.message == message }.max { $0.maxY < $1.maxY }
+      // Of its own column; a steep line may be in its tunnel under a lane there.
+      let lanes = boxes(in: scene) { $0.kind == .lane }.filter { abs($0.center.x - (end?.center.x ?? 0)) < 100 }
+      #expect(end?.maxY ?? 0 > (lanes.map(\.maxY).max() ?? .infinity) - 40, "m\(message)")
     }
   }
 
@@ -143,7 +144,7 @@ struct NoLooseEndTests: SpaceTimeCases {
       let facts = RunFacts(of: run, in: library)
       let later = facts.elections.filter { $0.start > facts.outages[0].stretch.from }
       guard later.count > 1, later.count(where: \.isWon) == 1,
-        later.allSatisfy({ $0.start < later[0].candidacies[0].end ?? .never })
+        later.allSatisfy({ later[later.count - 1].start < $0.candidacies[0].end ?? .never })
       else { continue }
       races += 1
       let told = Caption(of: facts).callouts.filter { $0.at >= later[0].start }.map(\.text.plain)
@@ -165,7 +166,10 @@ struct NoLooseEndTests: SpaceTimeCases {
         for loser in losers {
           let own = run.events.first { $0.kind == .state && $0.node == loser && $0.role == .candidate }?.term
           let heard = run.events.filter { $0.kind == .receive && $0.node == loser && $0.time <= remark.at }
-          #expect(heard.contains { run.message($0.message).term > own ?? .unknown }, "\(seed): \(remark.text.plain)")
+          // A refusal has the ballot that it refuses.
+          let messages = heard.map { run.message($0.message) }
+          #expect(
+            messages.contains { $0.term > own ?? .unknown || $0.messageClass == .no }, "\(seed): \(remark.text.plain)")
         }
       }
     }

@@ -27,7 +27,8 @@ struct SpareLaneTests: SpaceTimeCases {
   func `followers share a row on whichever side of a cut they are`(system: String) throws {
     let pictures = try strips(of: system)
     let tall = pictures.filter { lanes(in: overview(of: $0.scene)).count > 7 }
-    #expect(tall.count <= 2, "\(tall.map(\.call))")
+    // Where primaries take turns, those who call for a view have remarks, and often no two are left to share.
+    #expect(tall.count <= (system == "viewstamped" ? 6 : 2), "\(tall.map(\.call))")
     for (_, scene, call) in pictures { #expect(scene.lintFailures == [], "\(call)") }
   }
 

@@ -56,8 +56,8 @@ struct Bystanders {
     let room = time.unfolded(row)
     let role = role(in: story)
     let names = nodes.map { story.timeline.name($0) }.joined(separator: ", ")
-    // Of a role in two clauses the last will do.
-    let told = "\(names): \(role)".count > Self.mostLetters ? role.split(separator: "; ").suffix(1).joined() : role
+    // Of a role in two clauses the first will do.
+    let told = "\(names): \(role)".count > Self.mostLetters ? role.split(separator: "; ").prefix(1).joined() : role
     let words = ["\(names): \(told)", role].first {
       $0.count <= Self.mostLetters && canvas.width($0, size: Metrics.smallSize) + 40 <= room.width
     }
@@ -217,12 +217,18 @@ extension DrawnRun {
     return (states.filter { $0.time < from }.suffix(1) + states.filter { $0.time >= from }).map(\.role)
   }
 
+  /// Whether it is a note on a step that all backups take alike, among incidents: it has a sign only as a milestone that is marked.
+  private func isStepOfViewChange(_ event: Event) -> Bool {
+    event.kind == .note && showsIncidents && facts.hasFaultsAmongPrimaries
+      && facts.milestones.contains { $0.node == event.node && $0.at == event.time && $0.text == event.label }
+  }
+
   private func hasSigns(_ node: NodeID, hasClients: Bool) -> Bool {
     facts.outages.contains { $0.node == node && $0.stretch.from <= to && from <= $0.stretch.to }
       || facts.milestones.contains { $0.node == node && contains($0.at) && isMarked($0) }
       || facts.overwritings.contains { $0.node == node && contains($0.at) }
       || localEvents.contains { index, event in
-        event.node == node && timeline.hintNote(ofEvent: index) == nil
+        event.node == node && timeline.hintNote(ofEvent: index) == nil && !isStepOfViewChange(event)
           && (event.kind != .note || !isChronicle && timeline.diskNote(ofEvent: index)?.isFault != false)
           && ((hasClients ? [.request, .response] : []) + [.commit, .decide, .detect, .note]).contains(event.kind)
       }

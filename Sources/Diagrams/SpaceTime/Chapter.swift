@@ -56,8 +56,7 @@ struct Chapter {
       let last = Passage.ballot(of: decision, in: story)
     else { return nil }
     let (era, begun) = (story.dialect.words[.era], story.facts.elections.count { $0.start <= opening.window.to })
-    let between =
-      place > begun ? ", after \(Wording.word(place - begun)) more that \(place - begun == 1 ? "fails" : "fail")" : ""
+    let between = place > begun ? ", after \(Wording.word(place)) that \(place == 1 ? "fails" : "fail")" : ""
     return [
       Chapter(passage: opening, title: "The first \(era.many)", circumstance: ", as one acceptor sees them"),
       Chapter(passage: last, title: "The \(era.one) that \(story.dialect.words[.decide].one)", circumstance: between),

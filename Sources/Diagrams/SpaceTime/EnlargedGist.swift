@@ -74,8 +74,12 @@ struct EnlargedGist {
     let troubles = gist.arrows.filter { $0.isLostByChance && !story.isAside($0) || told.tellsDeposition(by: $0) }
     let needed = Set(troubles.flatMap { [$0.source, $0.target] })
     let fewer = passage.without(passage.listeners(in: told, during: story, but: needed))
-    let arranged = fewer.absent.isEmpty ? nil : told.untangled(for: fewer)
-    let overview = arranged?.0 ?? told.untangled(for: passage.essentials(in: story))
+    // In the steep fan of a first round, the cross of a line that passes many lanes would lie on another one.
+    let missed = passage.firstRound(of: gist, in: story)?.arrows.filter(\.isLostByChance) ?? []
+    var guide = fewer
+    guide.arrows = missed.filter { !fewer.absent.contains($0.target) } + fewer.arrows
+    let arranged = fewer.absent.isEmpty ? nil : told.untangled(for: guide)
+    let overview = arranged?.0 ?? told.untangled(for: missed + passage.essentials(in: story))
     let shown = arranged == nil && !story.showsIncidents ? passage : fewer
     let pair = shown.firstRound(of: gist, in: story).flatMap { overview.enlargements(of: $0, beside: shown) }
     guard let zooms = pair ?? overview.enlargement(of: shown).map({ [$0] }) else { return nil }

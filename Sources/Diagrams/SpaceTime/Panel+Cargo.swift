@@ -122,14 +122,18 @@ extension Panel {
     }
     var rounds = Set(said.filter { wordsWithCommit(of: $0.arrow).contains($0.text.string) }.map(\.arrow.departure))
     var addressed = Set(said.filter { $0.text.string.hasSuffix(" to all") }.map(\.arrow.departure))
-    for (arrow, first) in said where !first.string.contains(": ") {
+    for (arrow, label) in said where !label.string.contains(": ") {
       let tally = tally(of: arrow)
-      if let report = report(of: arrow), first.string == arrow.short,
-        let text = placer.place(report + (tally.map { ": \($0)" } ?? ""), asSecondLineOf: first, on: canvas)
-      {
-        let style = tally == nil ? "report" : "tally of \(arrow.messageClass.word)"
-        canvas.add(.text(legible(text, canvas.theme)), Tag(.label, style: style), in: .text)
-        continue
+      var first = label
+      if let report = report(of: arrow), first.string == arrow.short {
+        let both = tally.flatMap { placer.place("\(report): \($0)", asSecondLineOf: first, on: canvas) }
+        if let text = both ?? placer.place(report, asSecondLineOf: first, on: canvas) {
+          let style = both == nil ? "report" : "tally of \(arrow.messageClass.word)"
+          canvas.add(.text(legible(text, canvas.theme)), Tag(.label, style: style), in: .text)
+          if both != nil || tally == nil { continue }
+          // The tally goes on a third line.
+          first = text
+        }
       }
       let hasNews = !rounds.contains(arrow.departure) && !wordsWithCommit(of: arrow).isEmpty
       let news = hasNews && tally == nil ? newCommit(in: arrow).map(words(ofCommit:)) : nil

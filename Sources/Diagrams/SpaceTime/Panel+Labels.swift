@@ -277,6 +277,8 @@ extension Panel {
       let decisiveWords =
         (style.isOverview || arrows.count <= 8 ? decisive : nil)?.words(of: arrow, on: axes.lanes, style) ?? []
       let tally = tallies[arrow.message].map { "\(arrow.type): \($0)" }
+      // Without its value, the last promise would seem to report none.
+      let name = arrow.short + (report(of: arrow).map { " " + $0 } ?? "")
       // A pre-vote asks about a later term than the one that it carries.
       let isPreVote =
         arrow.messageClass == .ask
@@ -297,7 +299,7 @@ extension Panel {
         words: self.words(of: arrow, called: words[0], whereHeld: held) + self.words(ofDeposing: arrow)
           + self.words(ofSpentVote: arrow) + (isOverdue ? ["\(words[0]), too late", "too late"] : [])
           + (decides && !(story.dialect.capabilities.has(.decree) && !cargo.isEmpty)
-            ? [tally ?? "\(arrow.short): \(quorum(completedBy: arrow))"] : [])
+            ? [tally ?? "\(name): \(quorum(completedBy: arrow))"] : [])
           + decisiveWords + toAll + wordsWithCommit(of: arrow) + (whole.isEmpty ? words : whole),
         segment: layout.visible, half: pen.width / 2, pieces: drawnPieces(layout),
         group: .init(

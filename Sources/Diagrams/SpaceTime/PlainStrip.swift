@@ -199,6 +199,7 @@ struct PlainStrip {
     var heaped = heaped(among: ticked)
     ticks = ticks.adding(ticked).removing(heaped)
     let surplus = allToAll.intersection(lines.map(\.message)).subtracting(ticked.map(\.message))
+    let echoes = lines.filter { surplus.contains($0.message) }
     lines.removeAll { [ticked = Set(ticked)] in surplus.contains($0.message) || ticked.contains($0) }
     // Where others are ticks, one that has no arrival would be the only line, and seem to matter most.
     let unfinished =
@@ -208,7 +209,7 @@ struct PlainStrip {
       } : []
     lines.removeAll(where: unfinished.contains)
     if !ticked.isEmpty, overview.story.showsIncidents { heaped += leaveToWallsAndPauses() }
-    let isOneLine = overview.story.showsIncidents && isEnlarged && hiddenVotes.isEmpty && surplus.isEmpty
+    let isOneLine = overview.story.showsIncidents && isEnlarged && hiddenVotes.isEmpty
     if !isOneLine {
       leftOut = Self.legend(
         counting: (routine + heaped, victories, hiddenVotes, surplus), in: overview, isEnlarged: isEnlarged)
@@ -217,7 +218,7 @@ struct PlainStrip {
       counting: unfinished, of: overview.story.facts, besides: [], opening: "on their way at the end")
     leftOut += Legend.entry(
       counting: sparePassers(), of: overview.story.facts, besides: [], opening: "not drawn, with both ends outside")
-    return isOneLine ? routine + heaped + victories : []
+    return isOneLine ? routine + heaped + victories + echoes : []
   }
 
   /// What is left of a round that has set out before a window, where all of that would lie among the first pills.

@@ -118,18 +118,24 @@ extension Panel {
     let entries = requests.filter { mayCross && $0.messageClass == .append && !$0.detail.isEmpty }
     let unheard = entries.compactMap(story.answer).filter { $0.messageClass == .ok && $0.fate == .lost(.down) }
     let lines = (arrows + backdrop).flatMap(\.pieces)
-    return layouter.layouts(of: Set(late + unheard).filter { !known.contains($0.message) }.map(\.self).inOrderOfSending)
-      .compactMap { Stub(startOf: $0, on: axes, beside: lines) }
-      .filter { stub in axes.time.windows.contains { stub.lies(within: $0, on: axes) } }
-      .map(crossed)
+    let stubs = layouter.layouts(
+      of: Set(late + unheard).filter { !known.contains($0.message) }.map(\.self).inOrderOfSending
+    )
+    .compactMap { Stub(startOf: $0, on: axes, beside: lines) }
+    .filter { stub in axes.time.windows.contains { stub.lies(within: $0, on: axes) } }
+    // Some with a cross and some without would seem to fare differently.
+    let areCrossed = stubs.allSatisfy { !$0.arrow.isLost || fadesWhenDown($0) }
+    return stubs.map { stub in
+      var stub = stub
+      stub.hasCross = areCrossed && stub.arrow.isLost
+      return stub
+    }
   }
 
   /// No cross stands where its target is still up.
-  private func crossed(_ stub: Stub) -> Stub {
-    var stub = stub
+  private func fadesWhenDown(_ stub: Stub) -> Bool {
     let loss = stub.arrow.loss(story.facts.cuts, lanes[stub.arrow.target])
-    stub.hasCross = loss.map { axes.time.position($0.lowerBound) <= axes.along(stub.line.start) } ?? false
-    return stub
+    return loss.map { axes.time.position($0.lowerBound) <= axes.along(stub.line.start) } ?? false
   }
 
   /// Among key messages with words: for the decisions, commits, steps and lines whose causes have no line. None where stages say what

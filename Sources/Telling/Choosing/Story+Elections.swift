@@ -44,12 +44,14 @@ extension Story {
   }
 
   /// Where a vote binds nobody for a whole era, rivals have eras of their own: the elections from `index` on that two to four nodes begin while
-  /// the first of them stands, nobody leads and no cut is in force, if none but the highest is won.
+  /// none of them has given up or won, nobody leads and no cut is in force, if none but the highest is won.
   private func race(from index: Int) -> [Election]? {
-    guard !words.votesAreSpent, !facts.isImported, let first = facts.elections[index].candidacies.first else {
-      return nil
+    guard !words.votesAreSpent, !facts.isImported else { return nil }
+    var (race, firstEnd) = ([Election](), Instant.never)
+    for election in facts.elections[index...].prefix(5) where election.start < firstEnd {
+      race.append(election)
+      firstEnd = min(firstEnd, election.candidacies.first?.end ?? .never)
     }
-    let race = Array(facts.elections[index...].lazy.prefix(5).prefix { $0.start < first.end ?? .never })
     let candidacies = race.flatMap(\.candidacies)
     guard (2...4).contains(race.count), Set(candidacies.map(\.node)).count == race.count,
       candidacies.count == race.count, let highest = race.map(\.term).max(),
@@ -66,7 +68,7 @@ extension Story {
     var drafts = [Draft(StandAtOnce(elections: race), at: last.start, node: last.node, Weight.start(isContest: true))]
     let outranked = race.filter { $0.term < highest.term && isOutranked($0, by: highest) }
     if let final = outranked.map({ $0.candidacies[0] }).max(by: { $0.end ?? .never < $1.end ?? .never }) {
-      let at = max(final.end ?? .zero, last.start)
+      let at = final.end ?? last.start
       drafts.append(Draft(AreOutranked(elections: outranked, by: highest), at: at, node: final.node, Weight.noMajority))
     }
     return lessened(drafts + race.filter { !outranked.contains($0) }.flatMap(remarks(onCourseOf:)), by: decay)
