@@ -109,7 +109,12 @@ extension Panel {
     let requests = drawn.filter { !$0.isAnswer && $0.fate == .received }
     let late = drawn.filter(completesQuorum).flatMap { last in
       let round = requests.first { $0.arrival == last.departure && $0.source == last.target }?.departure
-      return requests.filter { $0.departure == round }.compactMap(story.answer).filter {
+      // Who has got an entry twice may be counted by its other answer.
+      let counted = drawn.filter {
+        ($0.target, $0.messageClass) == (last.target, last.messageClass) && $0.start > round?.at ?? .never
+          && $0.end <= last.end
+      }.map(\.source)
+      return requests.filter { $0.departure == round && !counted.contains($0.target) }.compactMap(story.answer).filter {
         !$0.isLost && $0.messageClass == last.messageClass && $0.end >= last.end
       }
     }
