@@ -72,11 +72,14 @@ struct ChaptersForm {
     var canvas = canvas
     let (page, options) = (overview.page, overview.options)
     let isComplete = plots.map(\.zoom.arrows.count).reduce(0, +) == whole.arrows.count
-    let way = (isComplete ? "" : SpaceTimeFigure.gistReading) + "Time runs right, and on in the second plot."
+    let hasSummary = overview.story.showsGist && overview.story.dialect.capabilities.has(.decree)
+    let way =
+      (isComplete ? "" : SpaceTimeFigure.gistReading)
+      + (hasSummary ? "Time runs right." : "Time runs right, and on in the second plot.")
     let subtitle = SpaceTimeFigure.subtitle(overview.story, options, direction: way)
     var y = page.drawHeader(SpaceTimeFigure.headline(overview.story, options), subtitle, on: &canvas)
     var (panels, discs) = ([Panel](), Discs.each(of: overview.remarks)[...])
-    if overview.story.showsGist, overview.story.dialect.capabilities.has(.decree) {
+    if hasSummary {
       let between = discs.filter { disc in !plots.contains { $0.zoom.part.contains(disc.at) } }
       discs.removeAll { disc in between.contains { $0.first == disc.first } }
       let (panel, bottom) = drawBallots(with: Array(between), from: y, on: &canvas)

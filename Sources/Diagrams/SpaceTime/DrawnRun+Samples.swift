@@ -26,24 +26,24 @@ extension DrawnRun {
     }
     guard lines.count <= CausalChains.crowd, chains.witness(of: lines) == witness, steps.allSatisfy(ends.contains)
     else { return nil }
-    // The first line of what it is said to send arrives in the picture.
-    let sent = steps.filter { $0.node == witness }.compactMap { chains.causality.sent[$0]?.map(\.end).min() }
-    let last = (lines.map(\.end) + sent + told.map(\.at) + drawnInstants.filter { $0 < to }).reduce(from, max)
+    let last = (lines.map(\.end) + told.map(\.at) + drawnInstants.filter { $0 < to }).reduce(from, max)
     var story = part(from: from, to: min(last + Elapsed(microseconds: typicalLatency.microseconds / 4), to))
     (story.showsChains, story.chosen, story.witness) = (true, lines, witness)
     return story
   }
 
-  /// One line of each broadcast that a remark has its ``witness`` send and that has none: that which crosses the fewest.
-  func toldOfWitness(on lanes: [NodeID]) -> [Arrow] {
-    guard let witness, let lines = chosen else { return [] }
-    let knots = Knots(on: lanes, of: self)
-    func cost(_ arrow: Arrow) -> (Int, Int) { (knots.count(of: [arrow], beside: lines), abs(lanes.way(of: arrow))) }
-    let steps = Set(told.filter { $0.node == witness }.map(\.at)).subtracting(
-      lines.filter { $0.source == witness }.map(\.start))
-    return steps.sorted().compactMap { at in
-      arrows.filter { $0.source == witness && $0.start == at && $0.end <= to }.min { cost($0) < cost($1) }
+  /// That all tell all, one whole broadcast shows: the other lines of the first one of which a remark tells and a ``witness`` hears. None among
+  /// more than seven nodes, where they would hide what that counts, or if one would not arrive in the picture.
+  var toldOfWitness: [Arrow] {
+    guard let witness, let lines = chosen, nodes.count <= SpaceTimeFigure.mostStoryLanes else { return [] }
+    let heard = lines.filter { line in
+      line.target == witness && lines.count { $0.departure == line.departure } == 1
+        && told.contains { $0.tellsSending && $0.node == line.source && $0.at == line.start }
     }
+    let rest = heard.prefix(1).flatMap { line in
+      messages(leaving: line.departure).filter { $0.type == line.type && $0 != line }
+    }
+    return rest.allSatisfy { $0.end <= to } ? rest : []
   }
 
   /// The node that asks all others alike, round after round, until all decide the same. Nil where anything goes wrong but at that node.

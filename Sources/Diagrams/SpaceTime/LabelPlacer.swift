@@ -13,6 +13,8 @@ struct LabelPlacer {
   /// What a label must not cover.
   struct Obstacles {
     var messages = GridIndex<Line>()
+    /// Words keep off these only where that is as good.
+    var faintLines = GridIndex<Line>()
     /// The edges of heads, each with the message it belongs to.
     var heads = GridIndex<(segment: Segment, message: Int)>()
     /// Lanes, pills, walls, folds.
@@ -387,6 +389,10 @@ struct LabelPlacer {
     for head in obstacles.heads.near(grown.bounds) where grown.isTouched(by: head.segment) {
       cost += head.message == request.message ? 6 : 40
     }
+    let covers = obstacles.faintLines.near(grown.bounds).contains {
+      $0.message != request.message && grown.isTouched(by: $0.segment)
+    }
+    if covers { cost += 10 }
     if cost >= least { return .infinity }
     return cost + ambiguity(of: box, request)
   }

@@ -47,42 +47,20 @@ extension CausalChains {
 }
 
 extension DrawnRun {
-  /// What a gist spares of the elections that are won among `lines` without a rival: without it a node would seem not to be asked, or to
-  /// refuse. Of one election all or nothing, as far as it keeps off the vote that decides and off other lines. Nothing where entries follow at once.
-  ///
-  /// - Parameter time: each lies within one of its windows.
-  func surplus(beside lines: [Arrow], on lanes: [NodeID], _ time: TimeMap) -> [Arrow] {
-    let (causality, knots, drawn) = (Causality(self), Knots(on: lanes, of: self), Set(lines.map(\.message)))
-    return lines.filter { $0.messageClass == .yes && causality.changesReceiver($0) }.flatMap { last -> [Arrow] in
-      guard let question = causality.cause(of: last) else { return [] }
-      let round = (causality.sent[question.departure] ?? []).filter { $0.type == question.type }
-      let votes = arrows.filter { $0.messageClass == .yes && causality.cause(of: $0).map(round.contains) == true }
-      let spared = (round + votes).filter { $0.fate == .received && !drawn.contains($0.message) }
-      let end = spared.map(\.landing).reduce(last.end, max)
-      let others = lines.filter { $0.start < end && question.start < $0.end && !(round + votes).contains($0) }
-      func fits(_ arrow: Arrow) -> Bool {
-        lanes.contains(arrow.source) && lanes.contains(arrow.target)
-          && time.windows.contains { $0.from <= arrow.start && arrow.landing <= $0.to }
-          && (!arrow.isAnswer || time.position(arrow.landing) - time.position(last.end) >= Self.clearOfVictory)
-      }
-      let isClear =
-        others.allSatisfy { $0.source == question.source && $0.messageClass == .append && $0.detail.isEmpty }
-        && spared.allSatisfy(fits) && knots.count(of: spared, beside: lines) <= 2 * spared.count
-      return isClear ? spared : []
-    }
-  }
-
-  /// From the head of the vote that elects to that of a later one, in pixels.
-  private static let clearOfVictory = 8.0
-
   func changesLane(_ step: NodeStep) -> Bool {
     nodeEvents[step.node]?.contains { $0.time == step.at && $0.kind == .state } ?? false
   }
 }
 
 extension Panel {
-  /// The heads of the pale lines, and the signs of stubs.
-  var backdropHeads: [Rect] { backdrop.map(\.visible.head) + stubs.compactMap(\.sign) }
+  /// Whether its pale lines only complete what key messages begin. They are then fainter, and words may stand on them.
+  var hasFaintBackdrop: Bool { story.isDistilled }
+
+  /// What words keep off: the heads of pale lines and stubs, or the crosses of faint lines.
+  var signsOfBackdrop: [Rect] {
+    guard hasFaintBackdrop else { return (backdrop.map(\.visible) + stubs.map(\.line)).map(\.head) }
+    return backdrop.compactMap(\.cross).map { Rect(center: $0.at, width: 9, height: 9) }
+  }
 
   /// Shades the lane from whose place key messages are seen, from before its name on.
   func shadeWitness(from start: Double, on canvas: inout Canvas) {
@@ -96,19 +74,25 @@ extension Panel {
   func drawBackdrop(on canvas: inout Canvas) {
     for layout in backdrop {
       let tag = Tag(.decoration, message: layout.arrow.message, style: "backdrop")
-      pen(behind: layout.arrow, canvas.theme).drawPale(layout.pieces, paper: style.paper, tag, on: &canvas)
+      pen(behind: layout.arrow, canvas.theme)
+        .drawPale(layout.pieces, hasHead: layout.reachesTarget, paper: style.paper, tag, on: &canvas)
+      if let cross = layout.cross { canvas.drawSmallCross(at: cross.at, tag) }
     }
   }
 
-  /// "late yes" on the pale votes of a gist, where all other words have left room.
+  /// "late yes" on one pale vote for each candidate of a gist, where all other words have left room.
   func drawWordsOfLateVotes(with placer: inout LabelPlacer, on canvas: inout Canvas) {
-    let requests = backdrop.filter { story.showsGist && $0.arrow.messageClass == .yes }.map { layout in
+    let requests = backdrop.filter { story.showsGist && $0.arrow.messageClass == .yes && $0.reachesTarget }.map {
+      layout in
       let arrow = layout.arrow
       return LabelPlacer.Request(
-        message: arrow.message, kind: "", fan: fan(arrow), words: ["late \(arrow.short)", "late"],
+        message: arrow.message, kind: "",
+        fan: Fan(source: arrow.target, start: story.from, messageClass: .yes, isLaden: false, only: nil),
+        words: ["late \(arrow.short)"],
         segment: layout.visible, half: 0.5, pieces: layout.pieces,
         group: .init(messageClass: .yes, type: arrow.type, traits: []), name: arrow.short, weight: .regular,
-        color: canvas.theme.yes, need: .never)
+        color: canvas.theme.yes, need: .never,
+        twins: .init(isBehind: false, type: arrow.type, contents: "", isDuplicate: false))
     }
     for label in placer.place(requests, on: canvas).placed {
       canvas.add(.text(label.text), Tag(.label, style: "late vote"), in: .text)
@@ -119,7 +103,7 @@ extension Panel {
   func pen(behind arrow: Arrow, _ theme: Theme) -> Pen {
     var pen = Pen(arrow, .overview, theme: theme)
     let color = (usualValue == nil ? pen.color : theme.neutral).opacity(
-      pen.dash.isEmpty && !story.showsGist ? 0.55 : 0.7)
+      (pen.dash.isEmpty ? 0.55 : 0.7) - (hasFaintBackdrop ? 0.15 : 0))
     (pen.color, pen.width, pen.length) = (color.over(style.paper), 0.9, 6.5)
     return pen
   }
@@ -131,32 +115,57 @@ extension Segment {
 }
 
 extension Panel.Pen {
-  func drawPale(_ pieces: [Segment], paper: Color, _ tag: Tag, on canvas: inout Canvas) {
+  func drawPale(_ pieces: [Segment], hasHead: Bool = true, paper: Color, _ tag: Tag, on canvas: inout Canvas) {
     guard let last = pieces.last, last.length > 0 else { return }
     let unit = (last.end - last.start) * (1 / last.length)
-    for piece in pieces.dropLast() + [Segment(last.start, last.end - unit * min(lineEnd, last.length))] {
+    for piece in pieces.dropLast() + [Segment(last.start, last.end - unit * min(hasHead ? lineEnd : 0, last.length))] {
       canvas.stroke(
         .line(piece.start, piece.end), color, width: width, dash: dash, tag, in: tag.kind == .legend ? .mark : .band)
     }
-    drawHead(at: last.end, along: unit, paper: paper, tag, on: &canvas)
+    if hasHead { drawHead(at: last.end, along: unit, paper: paper, tag, on: &canvas) }
+  }
+}
+
+extension Canvas {
+  fileprivate mutating func drawSmallCross(at point: Point, _ tag: Tag) {
+    stroke(.cross(in: Rect(center: point, width: 5.4, height: 5.4)), theme.fail, width: 1.5, tag, in: .mark)
   }
 }
 
 extension Legend {
-  /// "other “ready”"; in a gist "not needed for the majority".
+  /// "other “ready”"; in a gist "not needed for the majority", and "answer to a node that is down".
   static func backdropEntries(_ panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
-    let arrows = panels.flatMap(\.backdrop).map(\.arrow)
-    guard let first = arrows.first, let panel = panels.first(where: { !$0.backdrop.isEmpty }) else { return [] }
-    // "late yes" says it in place.
-    if arrows.allSatisfy(\.isAnswer), canvas.items.contains(where: { $0.tag.style == "late vote" }) { return [] }
-    let (theme, what) = (canvas.theme, arrows.allSatisfy { $0.type == first.type } ? "“\(first.kindWord)”" : "message")
-    return [
-      Page.LegendEntry(words: panel.story.showsGist ? "not needed for the majority" : "other \(what)", swatchWidth: 26)
-      { canvas, point in
-        panel.pen(behind: first, theme)
-          .drawPale(
-            [Segment(point + Point(0, 4), point + Point(26, -4))], paper: theme.paper, Tag(.legend), on: &canvas)
+    guard let panel = panels.first(where: { !$0.backdrop.isEmpty }) else { return [] }
+    let (theme, lines) = (canvas.theme, panels.flatMap(\.backdrop))
+    func entry(_ words: String, like line: ArrowLayout) -> Page.LegendEntry {
+      Page.LegendEntry(words: words, swatchWidth: 26) { canvas, point in
+        let sample = Segment(point + Point(0, 4), point + Point(line.cross == nil ? 26 : 23, -4))
+        panel.pen(behind: line.arrow, theme)
+          .drawPale([sample], hasHead: line.reachesTarget, paper: theme.paper, Tag(.legend), on: &canvas)
+        if line.cross != nil { canvas.drawSmallCross(at: sample.end, Tag(.legend)) }
       }
-    ]
+    }
+    let arriving = lines.filter { !$0.arrow.isLost }
+    // A key message that is lost like them has its own entry.
+    let isLossKnown = panels.flatMap(\.arrows).contains { $0.arrow.isAnswer && $0.arrow.fate == .lost(.down) }
+    let lost = lines.first { $0.cross != nil && !isLossKnown }
+    // "late yes" says it in place.
+    let isSaid =
+      arriving.allSatisfy { $0.arrow.messageClass == .yes } && canvas.items.contains { $0.tag.style == "late vote" }
+    let sample = isSaid ? nil : arriving.first(where: \.reachesTarget) ?? arriving.first
+    return [
+      sample.map { entry(words(ofPale: arriving.map(\.arrow), in: panel.story), like: $0) },
+      lost.map { entry("answer to a node that is down", like: $0) },
+    ].compactMap(\.self)
+  }
+
+  private static func words(ofPale arrows: [Arrow], in story: DrawnRun) -> String {
+    if story.witness != nil { return "rest of a broadcast" }
+    guard story.showsGist else {
+      return "other \(arrows.allSatisfy { $0.type == arrows[0].type } ? "“\(arrows[0].kindWord)”" : "message")"
+    }
+    let answers = Set(arrows.filter(\.isAnswer).map(\.departure))
+    if arrows.allSatisfy({ $0.isAnswer || answers.contains($0.arrival) }) { return "not needed for the majority" }
+    return answers.isEmpty ? "rest of a broadcast" : "rest of a broadcast, or a late answer"
   }
 }

@@ -74,8 +74,8 @@ extension Panel {
     return ["\(arrow.short): \(term) is newer", "\(arrow.short), \(term)"]
   }
 
-  /// "no: voted for B", for a refusal in a gist whose sender has given the vote of that term away; none for any other message.
-  func words(ofSpentVote arrow: Arrow) -> [String] {
+  /// "voted for B", for a refusal in a gist whose sender has given the vote of that term away; nil for any other message.
+  func reason(ofSpentVote arrow: Arrow) -> String? {
     guard story.showsGist, arrow.messageClass == .no, !arrow.isLost,
       let election = story.facts.elections.first(where: { $0.term == arrow.term }),
       election.candidacies.contains(where: { $0.node == arrow.target && $0.votes.contains { $0.received == arrow.end } }
@@ -85,9 +85,9 @@ extension Panel {
           && (candidacy.node == arrow.source
             || candidacy.votes.contains { $0.isGrant && $0.voter == arrow.source && $0.sent ?? .never < arrow.start })
       })?.node
-    else { return [] }
+    else { return nil }
     let name = favourite == arrow.source ? "itself" : story.timeline.name(favourite)
-    return name.count <= 8 ? ["\(arrow.short): \(story.dialect.words[.cast].done) for \(name)"] : []
+    return name.count <= 8 ? "\(story.dialect.words[.cast].done) for \(name)" : nil
   }
 
   /// "AppendEntries y=2, commit 1" and "y=2, commit 1", for a message with an entry that has the news of a commit too; else none.
@@ -110,9 +110,10 @@ extension Panel {
     return isInGist && !arrow.detail.isEmpty && cargo(of: arrow) == arrow.detail ? arrow.detail : nil
   }
 
-  /// Its tally, or "to all" where it stands for more lines than are drawn; of a witness the subtitle says that.
+  /// Its tally, why it is a refusal, or "to all" where it stands for more lines than are drawn; of a witness the subtitle says that.
   func secondLine(of arrow: Arrow) -> String? {
-    tally(of: arrow) ?? (story.witness == nil && standsForBroadcast(arrow) ? "to all" : nil)
+    tally(of: arrow) ?? reason(ofSpentVote: arrow)
+      ?? (story.witness == nil && standsForBroadcast(arrow) ? "to all" : nil)
   }
 
   /// Below words that have had no room for it: their ``secondLine(of:)``, and once in a round "commit 1".
@@ -142,7 +143,10 @@ extension Panel {
         let text = placer.place(words, asSecondLineOf: first, on: canvas)
       else { continue }
       if news != nil { rounds.insert(arrow.departure) } else if tally == nil { addressed.insert(arrow.departure) }
-      let style = tally != nil ? "tally of \(arrow.messageClass.word)" : news != nil ? "news of a commit" : "to all"
+      let style =
+        tally != nil
+        ? "tally of \(arrow.messageClass.word)"
+        : news != nil ? "news of a commit" : arrow.isAnswer ? "reason" : "to all"
       canvas.add(.text(legible(text, canvas.theme)), Tag(.label, style: style), in: .text)
     }
   }

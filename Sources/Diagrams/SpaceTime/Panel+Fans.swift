@@ -30,7 +30,9 @@ extension Panel {
         || story.showsGist && drawn.count < sent.count { $0.fate == .received }
           && asks.contains { $0.count == 1 && $0[0].term == arrow.term }
       : drawn.count < sent.count { $0.fate == .received && axes.lanes.contains($0.target) }
-    return isThinned && !(backdrop.map(\.arrow) + stubs.map(\.arrow)).contains(where: isAlike)
+    let pale = (backdrop.map(\.arrow) + stubs.map(\.arrow)).count(where: isAlike)
+    let isWhole = drawn.count + pale >= sent.count { $0.fate == .received && axes.lanes.contains($0.target) }
+    return isThinned && (pale == 0 || story.showsGist && !isWhole)
       && Set(sent.map(\.target) + [arrow.source]).count == story.timeline.nodes.count
   }
 

@@ -54,10 +54,13 @@ extension Panel {
       if allLead, senders.count > 1, throughout == senders.count {
         return ["\(length) more with \(Wording.count(throughout, who, plural: who))"] + leftOut
       }
+      if let words = words(ofRoutineEnd: fold, rounds) { return [words] + leftOut }
       let whose = senders.count > 1 ? " of \(Wording.count(senders.count, who, plural: who))" : ""
+      let isHidden = rounds.allSatisfy { hidden.from <= $0.start && $0.start <= hidden.to }
       let counted =
         count == 1
-        ? "\(length) with one \(kind)round" : "\(count.formattedWithSeparators) \(kind)rounds\(whose) in \(length)"
+        ? "\(isHidden ? leftOut[1] : length) with one \(kind)round"
+        : "\(count.formattedWithSeparators) \(kind)rounds\(whose) in \(length)"
       // "2 rounds" alone would be a riddle, and single messages among equals are no rounds.
       let areRounds = story.facts.hasRoles || count < rounds.count
       return (kind.isEmpty || !areRounds ? [] : [counted]) + leftOut
@@ -74,6 +77,16 @@ extension Panel {
       return (isTimed ? [words + ", while the timers run"] : []) + [words, length]
     }
     return story.showsChains ? leftOut : ["\(length) without a change", length]
+  }
+
+  /// "heartbeats go on for the last 227 ms", where a run ends in the fold, and its last leader sends nothing else in it.
+  private func words(ofRoutineEnd fold: TimeMap.Fold, _ rounds: [Arrow]) -> String? {
+    let (heartbeat, lead) = (story.dialect.words[.heartbeat], story.facts.leaderships.last)
+    guard fold.to == story.timeline.header.end, let lead, lead.stretch.isOpen, lead.stretch.from <= fold.from,
+      rounds.allSatisfy({ $0.kindWord == heartbeat.one && $0.source == lead.node }),
+      !story.facts.outages.contains(where: { $0.node == lead.node && fold.from < $0.stretch.to })
+    else { return nil }
+    return "\(heartbeat.many) go on for the last \(fold.to - axes.time.hidden(fold).from)"
   }
 
   /// Folds reach over all lanes; down they begin at the axis.

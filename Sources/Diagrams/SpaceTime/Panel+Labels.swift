@@ -297,7 +297,8 @@ extension Panel {
       return LabelPlacer.Request(
         message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
         words: self.words(of: arrow, called: words[0], whereHeld: held) + self.words(ofDeposing: arrow)
-          + self.words(ofSpentVote: arrow) + (isOverdue ? ["\(words[0]), too late", "too late"] : [])
+          + [reason(ofSpentVote: arrow)].compactMap { $0.map { "\(arrow.short): \($0)" } }
+          + (isOverdue ? ["\(words[0]), too late", "too late"] : [])
           + (decides && !(story.dialect.capabilities.has(.decree) && !cargo.isEmpty)
             ? [tally ?? "\(name): \(quorum(completedBy: arrow))"] : [])
           + decisiveWords + toAll + wordsWithCommit(of: arrow) + (whole.isEmpty ? words : whole),
@@ -388,7 +389,11 @@ extension Panel {
     for (arrow, pieces) in backdrop.map({ ($0.arrow, $0.pieces) }) + stubs.map({ ($0.arrow, [$0.line]) }) {
       for segment in pieces {
         let line = LabelPlacer.Line(segment: segment, half: 0.5, message: arrow.message, kind: "", fan: fan(arrow))
-        obstacles.messages.insert(line, within: segment.bounds)
+        if hasFaintBackdrop {
+          obstacles.faintLines.insert(line, within: segment.bounds)
+        } else {
+          obstacles.messages.insert(line, within: segment.bounds)
+        }
       }
     }
     obstacles.solids.insert(solids + outageLengths.map(\.rect))
@@ -397,7 +402,7 @@ extension Panel {
     obstacles.crosses.insert(glasses.map { Rect(center: $0.point + Point(7, 7), width: 6, height: 6) })
     obstacles.crosses.insert(brackets.flatMap(\.points).map { Rect(center: $0, width: 2, height: 2) })
     obstacles.crosses.insert(
-      marks + signs + self.marks.map(\.rect) + waits.map(\.bounds) + backdropHeads + edgesOfEnclosures)
+      marks + signs + self.marks.map(\.rect) + waits.map(\.bounds) + signsOfBackdrop + edgesOfEnclosures)
     return obstacles
   }
 

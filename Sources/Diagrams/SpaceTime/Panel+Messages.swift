@@ -46,6 +46,8 @@ extension Panel {
       // What is lost has no head: only its width tells a solid line from a yes, which may be in an overview.
       let isBold = weight == .gist && !(arrow.isLost && [.ask, .other].contains(arrow.messageClass))
       if weight != .full { (width, length) = (max(width * (isBold ? 0.88 : 0.77), 1), length * 0.9) }
+      // Among few lines, what a leader sends is what the picture is about.
+      if weight == .gist, arrow.messageClass == .append, !arrow.isLost { (width, length) = (1.4, 8.5) }
       if weight == .overview { length = min(length, arrow.isRoutine ? 5 : 6.5) }
       switch arrow.provenance {
       case .logged: break
@@ -232,7 +234,9 @@ extension Panel {
 
   /// Beside the consent that decides, and in a crowd, a yes is fine; no acknowledgement is faint. Nil for other messages.
   private func widthInGist(_ arrow: Arrow) -> Double? {
-    guard [.yes, .ok].contains(arrow.messageClass), !arrow.isLost else { return nil }
+    guard [.yes, .ok].contains(arrow.messageClass) else { return nil }
+    // Many that are lost would outweigh the one that arrives.
+    if arrow.isLost { return arrow.messageClass == .yes && isLikeItsFan(arrow) ? 1.5 : nil }
     if completesQuorum(arrow) { return 2.3 }
     if arrow.messageClass == .ok { return 1.5 }
     let votes = arrows.map(\.arrow).filter { $0.messageClass == .yes }

@@ -111,7 +111,7 @@ struct Panel {
   /// Where a liar has sent out two values and every line carries one: that of all lines but the odd ones. They then share a colour too.
   let usualValue: String?
   /// The pale lines behind key messages.
-  let backdrop: [ArrowLayout]
+  private(set) var backdrop: [ArrowLayout] = []
   /// Whether a leader's empty rounds are paler than the rest: among many lanes, in an overview or beside rounds that carry something.
   let hasBackground: Bool
   /// By message: "6 of 8" for the last of those that a remark counts, among key messages.
@@ -186,7 +186,6 @@ struct Panel {
     self.decisive = decisive
     let mayStress = evidence.isEmpty && causesOfViolations.isEmpty
     deposing = self.arrows.filter { mayStress && decisive?.part(of: $0.arrow) == .deposing }
-    backdrop = layouter.layouts(of: style.backdrop)
     let mayTint = style.labels == .all && evidence.isEmpty && causesOfViolations.isEmpty
     lies = mayTint ? Self.lies(among: self.arrows) : []
     // Where coins are tossed, the pills tell the values apart.
@@ -198,6 +197,7 @@ struct Panel {
     oddOnes = Set((story.showsChains ? lies + seconds : []).map(\.arrow.message))
     let hasTwoTales = story.showsChains && !seconds.isEmpty && !story.facts.liars.isEmpty
     usualValue = hasTwoTales ? Self.usualValue(among: self.arrows.map(\.arrow), beside: oddOnes) : nil
+    backdrop = layouter.layouts(of: style.backdrop + surplus())
     outageLengths = lengthsOfOutages(canvas)
     stubs = stubs(by: layouter)
     stageLabels = labelsOfStages(canvas)

@@ -53,7 +53,7 @@ struct PassageForm {
     frame.bystanders = bystanders
     let discs = Discs.each(of: overview.remarks)
     let (panel, bottom) = frame.drawPanel(style, zoom.arrows, discs, from: rows, overview.page, on: &canvas)
-    let drawn = Set(panel.arrows.map(\.arrow.message))
+    let drawn = Set((panel.arrows + panel.backdrop).map(\.arrow.message))
     let leftOut = Legend.entry(
       counting: whole.arrows.filter { !drawn.contains($0.message) }, of: whole.facts,
       besides: whole.part(from: zoom.shown.from, to: zoom.shown.to).endsLeftOut(of: whole) + nodesLeftOut(of: panel),

@@ -17,7 +17,8 @@ struct StoryEnds {
       let leads = whole.facts.leaderships.filter { $0.stretch.from < story.from }.map { lead in
         let term = lead.term.isKnown ? " " + whole.dialect.short(lead.term) : ""
         let name = Wording.called(whole.timeline.name(lead.node))
-        return "\(name) \(whole.dialect.words[.lead].one)\(term) from \(lead.stretch.from) on"
+        guard lead.stretch.from > whole.from else { return "\(name) \(whole.dialect.words[.lead].one)\(term)" }
+        return "\(name) becomes \(whole.dialect.word(.leader))\(term.isEmpty ? "" : " of" + term)"
       }
       let count = whole.arrows.count { $0.start < story.from }
       let sent = count == 0 ? story.noMessages : Wording.count(count, "message", digits: true)

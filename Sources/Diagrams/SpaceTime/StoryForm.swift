@@ -235,8 +235,7 @@ struct StoryForm {
       labelsWithTerm: story.passesNumbersOn, quotesNotes: !grid.hasMargin)
     style.witness = story.witness
     style.setsOffCrashes = story.hasCrossesLikeCrashes(among: plan.columns.flatMap(\.arrows))
-    style.backdrop =
-      story.showsGist ? story.surplus(beside: column.arrows, on: order, time) : story.toldOfWitness(on: order)
+    style.backdrop = story.toldOfWitness
     let lastLane = even.positions.last ?? firstLane
     let margin = story.stamps == nil ? 34 : Metrics.downNotesGap - 2
     let area = Rect(minX: Metrics.downAxis + left + 2, minY: start - 8, maxX: lastLane + margin, maxY: time.end + 6)
