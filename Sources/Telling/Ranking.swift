@@ -167,6 +167,7 @@ enum Weight {
   static let moreAttempts = 58
   static let noMajority = 55
   static func start(isContest: Bool) -> Int { isContest ? 56 : 42 }
+  static let rivalsYield = 36
   static let voteAfterWrite = 57
   static let asksFirst = 65
   static let start = 20

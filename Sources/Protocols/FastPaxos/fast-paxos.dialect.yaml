@@ -5,7 +5,7 @@ words:
   era: {one: ballot, many: ballots, short: b, prose: word}
 messages:
   propose: {deed: "sends its value straight to the acceptors: it needs no leader and no first phase"}
-  accepted: {deed: tells all which value it has accepted}
+  accepted: {deed: broadcasts the value that it has accepted}
 capabilities:
   election: false
   log: false

@@ -13,6 +13,6 @@ milestones:
   read-leased: leased
 principles:
   resignation: A leader gives up when its lease ends, unless a majority has renewed it.
-  victory: A candidate counts its own promise. Acceptors first wait out any lease granted to another node.
+  victory: Acceptors first wait out any lease granted to another node.
   steps:
     read-leased: A node that answers a heartbeat helps to elect nobody else until the lease is over.

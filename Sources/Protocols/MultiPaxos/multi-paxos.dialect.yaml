@@ -78,7 +78,7 @@ principles:
   isolation: "A leader cannot see a cut: it only misses the answers."
   candidacy: One prepare asks for all slots at once.
   report: A new leader has to propose again what the promises report.
-  victory: A candidate counts its own promise. A majority now rejects lower ballots.
+  victory: A majority now rejects lower ballots.
   overlap: A majority has promised the higher ballot, and accepts nothing of the old one.
   deposition: "A higher ballot always wins, whoever brings it."
   succession: Each node has ballot numbers of its own, so that they may jump.

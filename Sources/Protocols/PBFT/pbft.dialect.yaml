@@ -9,8 +9,8 @@ roles:
   follower: {one: backup, many: backups, ribbon: backup}
 messages:
   pre-prepare: {deed: gives a command its number and proposes it}
-  prepare: {deed: "tells all which proposal it has: a primary may lie"}
-  commit: {deed: tells all that it is prepared to commit}
+  prepare: {deed: "broadcasts what it was told: a primary may lie"}
+  commit: {deed: broadcasts that it is prepared}
 capabilities:
   election: false
   log: false

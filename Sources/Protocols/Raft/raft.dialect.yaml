@@ -23,7 +23,7 @@ principles:
   pre-vote: It raises its term only once a majority would vote for it.
   candidacy: A vote goes to the first to ask, if its log is not behind.
   tie: "No vote is taken back: only the next timeout ends the deadlock."
-  victory: A candidate counts its own vote. Nobody votes twice in a term, so only one wins it.
+  victory: Nobody votes twice in a term, so only one wins it.
   overlap: A majority is in a higher term, and takes no more entries from the old leader.
   deposition: "A higher term deposes a leader, whoever brings it."
   resignation: A leader checks now and then that a majority still answers.

@@ -6,7 +6,7 @@ words:
 messages:
   initial: {sender: sender, deed: sends its value to all}
   echo: {deed: echoes to all what the sender has told it}
-  ready: {deed: tells all that it is ready}
+  ready: {deed: broadcasts that it is ready}
 capabilities:
   election: false
   log: false

@@ -3,7 +3,7 @@ dialect: three-phase-commit
 title: Three-phase commit
 messages:
   canCommit: {sender: coordinator, deed: asks all whether they can commit}
-  preCommit: {deed: "announces that all have voted yes: now the others could finish alone"}
+  preCommit: {deed: "announces that all have voted yes: whoever hears that could finish without it"}
 capabilities: {election: false, log: false}
 strip: none
 milestones:
@@ -35,11 +35,12 @@ machine:
     - {from: uncertain, to: aborted, cause: aborts}
 stages:
   - {state: idle, enters: [{event: decide}]}
-  - {state: uncertain, stored: true, look: probing, enters: [{event: send, type: ["yes", canCommit], from: idle}]}
+  - {state: uncertain, stored: true, look: probing, enters: [{event: send, type: "yes", from: idle}]}
+  - {state: waiting, stored: true, look: probing, enters: [{event: send, type: canCommit, from: idle}]}
   - state: precommitted
     stored: true
     look: trying
-    enters: [{event: send, type: [ack, preCommit]}, {event: receive, type: state, value: precommitted, from: uncertain}]
+    enters: [{event: send, type: [ack, preCommit]}, {event: receive, type: state, value: precommitted, from: [uncertain, waiting]}]
 rules:
   - one decision
   - no receive before its send

@@ -152,7 +152,9 @@ extension Story {
       drafts.append(Draft(RequestsLost(requests: requests), at: requests.at, node: requests.voters.last, weight))
     }
     if let victory = episodes.victory(in: election) {
-      drafts += remarks(onWriteBefore: victory, in: election) + [remark(on: victory)]
+      drafts +=
+        remarks(onWriteBefore: victory, in: election) + [remark(on: victory)]
+        + remarks(onRivalsOf: victory, in: election)
     } else if election.outcome != .open, !episodes.hasLeader(in: election.term) {
       if let tally = remark(onTallyOf: election) { drafts.append(tally) }
     }
@@ -265,6 +267,27 @@ extension Story {
     return [Draft(VotesAfterWrite(wait: wait), at: wait.at, node: wait.node, Weight.voteAfterWrite)]
   }
 
+  /// How the ribbons of the losers end, in the last election of a run among many nodes without cuts: where a message of the winner ends each.
+  private func remarks(onRivalsOf victory: Victory, in election: Election) -> [Draft] {
+    guard needsExplaining, !facts.isImported, facts.cuts.isEmpty, election == facts.elections.last else { return [] }
+    let rivals = election.candidacies.filter { $0.node != victory.winner }
+    let ends = rivals.compactMap { rival -> (at: Instant, message: Message)? in
+      guard let end = rival.end, end > victory.at else { return nil }
+      let step = facts.events(from: end, to: end).filter { $0.node == rival.node }
+      let heard = step.filter { $0.kind == .receive }.map { facts.message($0.message) }
+      guard heard.count == 1, (heard[0].source, heard[0].term) == (victory.winner, victory.term),
+        step.contains(where: { $0.kind == .state && $0.role == .follower })
+      else { return nil }
+      return (end, heard[0])
+    }
+    guard ends.count == rivals.count, let last = ends.max(by: { $0.at < $1.at }),
+      facts.leaderships.contains(where: { $0.term == victory.term && $0.stretch.holds(at: last.at) })
+    else { return [] }
+    return [
+      Draft(RivalsYield(messages: ends.map(\.message)), at: last.at, node: last.message.target, Weight.rivalsYield)
+    ]
+  }
+
   /// Nil where the run does not show the election by which a lead begins.
   func remark(onVictoryOf lead: Leadership) -> Draft? {
     let victory = facts.elections.first { $0.term == lead.term && $0.isWon }.flatMap(episodes.victory)
@@ -286,7 +309,7 @@ extension Story {
       || victory.at < (episodes.falls.first?.outage.stretch.from ?? .zero)
     let wins = Wins(
       victory: victory, majority: episodes.majority(of: victory.winner, at: victory.at),
-      standstill: standstill(endedBy: victory))
+      standstill: standstill(endedBy: victory), countsOwn: needsExplaining && !facts.isImported && facts.hasFixedVoters)
     return Draft(
       wins, at: victory.at,
       node: victory.winner,

@@ -41,10 +41,11 @@ extension Story {
       // Told with the cut.
       if episodes.returns.contains(where: { $0.deposed == leadership }) { continue }
       if episodes.divisions.contains(where: { $0.leader == leadership && $0.rival != nil }) { continue }
-      drafts.append(
-        Draft(
-          StepsDownOnMessage(leadership: leadership, message: facts.message(message)), at: leadership.stretch.to,
-          node: leadership.node, Weight.stepsDown(drafts.count)))
+      let (lead, election) = (leadership.stretch, facts.elections.first { $0.term == leadership.term })
+      let isBrief =
+        !facts.isImported && lead.length > .zero && lead.length * 5 < lead.from - (election?.start ?? lead.from)
+      let remark = StepsDownOnMessage(leadership: leadership, message: facts.message(message), isBrief: isBrief)
+      drafts.append(Draft(remark, at: lead.to, node: leadership.node, Weight.stepsDown(drafts.count)))
     }
     return drafts
   }

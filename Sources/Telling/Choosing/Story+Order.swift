@@ -50,7 +50,7 @@ extension Moment {
       is StandsInVain, is StandsBehindCut, is StandsAsTold, is IsSetBack, is RivalsFail:
       self.init(.state, roles: [.candidate])
     case is StepsDownOnMessage, is GivesUp, is HealedWithNews, is HealEndsLead, is DeafDepose, is AsksFirst,
-      is DeposesOnReturn, is StepsDownAndStops, is MissesMajority:
+      is DeposesOnReturn, is RivalsYield, is StepsDownAndStops, is MissesMajority:
       self.init(.state, roles: Role.allCases.filter { $0 != .leader })
     case is Wins, is IsElected, is TakesOffice, is Proposes: self.init(.state, roles: [.leader])
     case is SeveralLead, is SecondLeader, is FindsOtherLogs: self.init(.state, roles: [.leader], isAfter: true)

@@ -55,7 +55,7 @@ struct CommandCommitted: RemarkOnMessage {
   }
 }
 
-/// "A is asked for x=1. To commit it, three of five need to hold it", "A is asked for x1. It leads, and need not prepare again."
+/// "The client sends x=1 to A. To commit it, three of five need to hold it", "The client sends x1 to A, which need not prepare again: ballot 1 holds for all slots."
 struct CommandArrives: Remark {
   let command: Command
   let majority: Majority
@@ -63,9 +63,10 @@ struct CommandArrives: Remark {
   var ballot: Leadership?
 
   func told(in words: Wording) -> Prose {
-    let asked = "\(words.name(command.commitment.node)) is asked for \(words.value(command.request.text))"
+    let asked = "The client sends \(words.value(command.request.text)) to \(words.name(command.commitment.node))"
     if let ballot {
-      return say("", asked, ". It need not \(words.stand.many) again: \(words.term(ballot.term)) holds for all slots.")
+      return say(
+        "", asked, ", which need not \(words.stand.many) again: \(words.term(ballot.term)) holds for all slots.")
     }
     return say("", asked, ". To \(words.commit.many) it, \(words.share(majority)) need to hold it.")
   }

@@ -44,6 +44,19 @@ struct AreOutranked: Remark {
   }
 }
 
+/// "A and B hear from the new leader and become followers."
+struct RivalsYield: Remark {
+  /// One for each rival: that which ends its candidacy.
+  let messages: [Message]
+
+  func told(in words: Wording) -> Prose {
+    let (isOne, follower) = (messages.count == 1, words.dialect.noun(.follower))
+    return say(
+      "\(words.opening(messages.map(\.target).sorted())) \(isOne ? "hears" : "hear") from the new \(words.leader.one) and ",
+      isOne ? "becomes \(follower.withArticle)" : "become \(follower.many)", ".")
+  }
+}
+
 /// "C misses two heartbeats of A, times out and stands in t2."
 struct MissesHeartbeats: Remark {
   let election: Election
@@ -235,12 +248,15 @@ struct Wins: RemarkOnMessage {
   let majority: Majority
   /// The time without writes that it ends, where that is told in place of the time without a leader.
   var standstill: Vacancy?
+  /// Whether it says that the winner's own vote is among those counted: a reader finds one line fewer.
+  var countsOwn = false
 
   func told(in words: Wording) -> Prose {
     let name = words.name(victory.winner)
+    let own = countsOwn && name.count <= 8 ? ", its own included" : ""
     let opening =
       victory.decidingVoter.map {
-        "\(words.possessive($0)) \(words.answer.one) \(Wording.gives(name, words.share(majority))). "
+        "\(words.possessive($0)) \(words.answer.one) \(Wording.gives(name, words.share(majority)))\(own). "
       } ?? ""
     if let gap = victory.gap {
       return say(

@@ -40,11 +40,14 @@ struct StepsDownOnMessage: Remark {
   let message: Message
   /// The pause from which it wakes to that message, where no other remark tells of that.
   var pause: Outage?
+  /// Whether its lead is so short beside its election that no picture has a ribbon for it.
+  var isBrief = false
 
   func told(in words: Wording) -> Prose {
     say(
       "", "\(words.name(leadership.node)) \(pause == nil ? "" : "wakes and ")steps down",
-      ": \(words.carrying(message, ending: leadership, isNamed: true)).")
+      "\(isBrief ? " after only \(leadership.stretch.length)" : ""): \(words.carrying(message, ending: leadership, isNamed: true))."
+    )
   }
 }
 

@@ -157,7 +157,9 @@ struct DeposesNobody: Headline {
   let cut: Cut
 
   func wordings(in words: Wording) -> [String] {
-    ["With \(words.dialect.words[.preVote].one), \(words.name(candidacy.node)) comes back and deposes nobody"]
+    // Who still reaches some of the others has never been away.
+    let deed = cut.isComplete(among: words.nodeCount) ? "comes back and" : "times out, but"
+    return ["With \(words.dialect.words[.preVote].one), \(words.name(candidacy.node)) \(deed) deposes nobody"]
   }
 }
 

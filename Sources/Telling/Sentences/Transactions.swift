@@ -17,7 +17,7 @@ struct PreparedFirst: Remark {
   }
 }
 
-/// "Now all three are prepared: each waits for M’s word."
+/// "Now all three are prepared: each waits for the decision."
 struct AllPrepared: Remark {
   let transaction: Transaction
 
@@ -25,19 +25,19 @@ struct AllPrepared: Remark {
     let count = transaction.prepared.count
     return say(
       "Now ", "\(count == 2 ? "both" : "all \(Wording.word(count))") are \(words.prepare.done)",
-      ": each waits for \(words.possessive(transaction.manager)) word.")
+      ": each waits for the decision.")
   }
 }
 
-/// "Nobody has refused, so M decides “commit” for all."
+/// "All have voted yes, so M decides “commit”."
 struct ManagerDecides: Remark {
   let transaction: Transaction
   let decision: Spread
 
   func told(in words: Wording) -> Prose {
     say(
-      "Nobody has refused, so ", "\(words.name(transaction.manager)) \(words.decide.one)",
-      " “\(words.text(decision.what, limit: 24))” for all.")
+      "All have voted yes, so ", "\(words.name(transaction.manager)) \(words.decide.one)",
+      " “\(words.text(decision.what, limit: 24))”.")
   }
 }
 
