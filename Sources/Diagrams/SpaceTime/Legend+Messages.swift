@@ -27,6 +27,7 @@ extension Legend {
       guard var sample = ofKind.first, !ofKind.contains(where: { labelled.contains($0.message) }) else { return nil }
       sample.provenance = .logged
       let weight = panels.first?.penWeight ?? .fine
+      sample = panels.first { $0.arrows.contains { $0.arrow == drawn[0].arrow } }?.look(of: sample) ?? sample
       var pen = Panel.Pen(sample, weight == .overview ? .fine : weight, theme: theme)
       let holder = kind == .other ? panels.first { $0.arrows.contains { $0.arrow == drawn[0].arrow } } : nil
       let own = (holder ?? panels[0]).pen(for: drawn[0], theme)

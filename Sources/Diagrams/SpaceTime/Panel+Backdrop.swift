@@ -101,7 +101,7 @@ extension Panel {
 
   /// Thin and pale, with the dash and the head of its kind; grey where colours tell values.
   func pen(behind arrow: Arrow, _ theme: Theme) -> Pen {
-    var pen = Pen(arrow, .overview, theme: theme)
+    var pen = Pen(look(of: arrow), .overview, theme: theme)
     let color = (usualValue == nil ? pen.color : theme.neutral).opacity(
       (pen.dash.isEmpty ? 0.55 : 0.7) - (hasFaintBackdrop ? 0.15 : 0))
     (pen.color, pen.width, pen.length) = (color.over(style.paper), 0.9, 6.5)

@@ -295,7 +295,7 @@ extension Panel {
       let isToAll = standsForBroadcast(arrow) && (axes.orientation == .right || !axes.hasManyLanes)
       let toAll = isToAll ? whole.prefix(2).filter { $0 != cargo }.map { $0 + " to all" } : []
       return LabelPlacer.Request(
-        message: arrow.message, kind: arrow.messageClass.word, fan: labelledFan(arrow),
+        message: arrow.message, kind: look(of: arrow).messageClass.word, fan: labelledFan(arrow),
         words: self.words(of: arrow, called: words[0], whereHeld: held) + self.words(ofDeposing: arrow)
           + [reason(ofSpentVote: arrow)].compactMap { $0.map { "\(arrow.short): \($0)" } }
           + (isOverdue ? ["\(words[0]), too late", "too late"] : [])
@@ -347,7 +347,7 @@ extension Panel {
   /// The line without the part that the head takes.
   private func drawnPieces(_ layout: ArrowLayout) -> [Segment] {
     guard layout.reachesTarget, let last = layout.pieces.last else { return layout.pieces }
-    let pen = Pen(layout.arrow, penWeight, theme: .light)
+    let pen = Pen(look(of: layout.arrow), penWeight, theme: .light)
     guard last.length > pen.length else { return layout.pieces.count > 1 ? layout.pieces.dropLast() : layout.pieces }
     return layout.pieces.dropLast() + [Segment(last.start, last.end.toward(last.start, by: pen.lineEnd / last.length))]
   }
@@ -357,7 +357,8 @@ extension Panel {
     let flight = layout.flight.end - layout.flight.start
     guard flight.length > 0 else { return [] }
     // In a story, the answer that completes a quorum has a larger head than its kind.
-    let pen = axes.orientation == .down ? pen(for: layout, .light) : Pen(layout.arrow, penWeight, theme: .light)
+    let pen =
+      axes.orientation == .down ? pen(for: layout, .light) : Pen(look(of: layout.arrow), penWeight, theme: .light)
     let unit = flight * (1 / flight.length)
     let side = Point(-unit.y, unit.x) * (pen.half + 0.7)
     let (tip, back) = (layout.visible.end, layout.visible.end - unit * pen.length)
@@ -372,7 +373,8 @@ extension Panel {
       let half = pen(for: layout, .light).width / 2
       for segment in layout.pieces + layout.ghosts {
         let line = LabelPlacer.Line(
-          segment: segment, half: half, message: arrow.message, kind: arrow.messageClass.word, fan: fan(arrow))
+          segment: segment, half: half, message: arrow.message, kind: look(of: arrow).messageClass.word, fan: fan(arrow)
+        )
         obstacles.messages.insert(line, within: segment.bounds)
       }
       for edge in layout.reachesTarget ? headEdges(layout) : [] {

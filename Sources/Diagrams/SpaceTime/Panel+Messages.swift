@@ -47,7 +47,7 @@ extension Panel {
       let isBold = weight == .gist && !(arrow.isLost && [.ask, .other].contains(arrow.messageClass))
       if weight != .full { (width, length) = (max(width * (isBold ? 0.88 : 0.77), 1), length * 0.9) }
       // Among few lines, what a leader sends is what the picture is about.
-      if weight == .gist, arrow.messageClass == .append, !arrow.isLost { (width, length) = (1.4, 8.5) }
+      if weight == .gist, arrow.messageClass == .append, !arrow.isLost { (width, length) = (1.25, 8.5) }
       if weight == .overview { length = min(length, arrow.isRoutine ? 5 : 6.5) }
       switch arrow.provenance {
       case .logged: break
@@ -86,24 +86,37 @@ extension Panel {
     }
   }
 
+  /// Whether many nodes come to a decision without a gist: the news of it must not be the faintest line.
+  private var isDecided: Bool {
+    CausalChains.apply(to: story) && story.nodes.count > 4 && story.facts.tellsOfDecisions && !story.showsChains
+      && arrows.count <= 42 && style.labels == .all
+  }
+
   var penWeight: Pen.Weight {
     if decisive != nil, style.labels == .rare, arrows.count <= 16 { return .full }
     let isReadHere =
       story.showsKeyMessages || (story.sparesCrowds || story.mayRearrange) && axes.hasManyLanes && arrows.count <= 48
     if style.isOverview, style.labels == .none || !isReadHere { return .overview }
-    // Where nodes come to a decision without a gist, the news of it must not be the faintest line.
-    let isDecided =
-      CausalChains.apply(to: story) && story.nodes.count > 4 && story.facts.tellsOfDecisions && !story.showsChains
-      && arrows.count <= 42 && style.labels == .all
     let isSparse =
       axes.orientation == .down ? story.hasTwoPhases || story.isDistilled : story.showsChains && arrows.count <= 30
     if story.showsGist || isSparse || isDecided { return .gist }
     return axes.hasManyLanes && (axes.orientation == .right || arrows.count > 16) ? .fine : .full
   }
 
+  /// The message as it is drawn. Where a reader counts acknowledgements among four nodes and more, they look like the votes that they are: dotted, and
+  /// in the colour of what they answer, they would be the faintest lines.
+  func look(of arrow: Arrow) -> Arrow {
+    guard arrow.messageClass == .ok, style.labels == .all, story.timeline.nodes.count > 3, oddOnes.isEmpty,
+      story.isDistilled || isDecided
+    else { return arrow }
+    var vote = arrow
+    vote.messageClass = .yes
+    return vote
+  }
+
   /// The pen of its kind, as broad as the message matters among the others.
   func pen(for layout: ArrowLayout, _ theme: Theme) -> Pen {
-    var pen = Pen(layout.arrow, penWeight, theme: theme)
+    var pen = Pen(look(of: layout.arrow), penWeight, theme: theme)
     // Where none of its kind arrives, no head tells it from a heartbeat.
     if layout.arrow.messageClass == .other, layout.arrow.isLost, pen.dash.isEmpty,
       arrows.allSatisfy({ $0.arrow.messageClass != .other || $0.arrow.isLost })
@@ -137,7 +150,8 @@ extension Panel {
     }
     if layout.arrow.messageClass == .append, hasOddConsent { pen.head = .open }
     if !story.showsGist, penWeight == .gist, layout.arrow.messageClass == .ok, !layout.arrow.isLost {
-      (pen.width, pen.length) = setsOffRemark(layout.arrow) ? (2.3, 9) : (1.5, pen.length)
+      let (bold, usual) = pen.head == .filled ? (2.6, Self.widthOfVoice) : (2.3, 1.5)
+      (pen.width, pen.length) = setsOffRemark(layout.arrow) ? (bold, 9) : (usual, pen.length)
     }
     // The news of a decision to many would outweigh all that has led to it.
     if penWeight == .gist, layout.arrow.messageClass == .other,
@@ -165,7 +179,7 @@ extension Panel {
     let line = min(layout.visible.length, layout.pieces.last?.length ?? 0)
     if layout.reachesTarget { pen.length = min(pen.length, max(3, line * 0.75)) }
     let message = layout.arrow.message
-    let kind = layout.arrow.messageClass.word
+    let kind = look(of: layout.arrow).messageClass.word
     let hint = hint(for: layout.arrow)
     // The lines of a chronicle run through boxes, which a broad halo would cut to pieces.
     let halo = pen.width + (story.isChronicle ? 1.8 : 4.4)
@@ -232,17 +246,20 @@ extension Panel {
     }
   }
 
+  /// Of one consent among several; clearly more than that of what a leader sends.
+  private static let widthOfVoice = 1.8
+
   /// Beside the consent that decides, and in a crowd, a yes is fine; no acknowledgement is faint. Nil for other messages.
   private func widthInGist(_ arrow: Arrow) -> Double? {
     guard [.yes, .ok].contains(arrow.messageClass) else { return nil }
     // Many that are lost would outweigh the one that arrives.
     if arrow.isLost { return arrow.messageClass == .yes && isLikeItsFan(arrow) ? 1.5 : nil }
-    if completesQuorum(arrow) { return 2.3 }
-    if arrow.messageClass == .ok { return 1.5 }
+    if completesQuorum(arrow) { return look(of: arrow).messageClass == .yes ? 2.6 : 2.3 }
+    if arrow.messageClass == .ok { return look(of: arrow).messageClass == .yes ? Self.widthOfVoice : 1.5 }
     let votes = arrows.map(\.arrow).filter { $0.messageClass == .yes }
     // Without a bold one among them, only their colour would tell them from what a leader sends.
     let areTold = votes.contains(where: completesQuorum) || !arrows.contains { $0.arrow.messageClass == .append }
-    return votes.count > 1 && areTold ? 1.5 : nil
+    return votes.count > 1 && areTold ? Self.widthOfVoice : nil
   }
 
   /// Whether it has no class, and all such messages of a plot with stages are sent by nodes that have decided.
@@ -305,7 +322,7 @@ extension Panel {
     guard direction.length > 0 else { return }
     let tag = Tag(
       .arrowHead, message: layout.arrow.message, node: story.timeline.name(layout.arrow.target),
-      style: layout.arrow.messageClass.word)
+      style: look(of: layout.arrow).messageClass.word)
     pen.drawHead(
       at: layout.visible.end, along: direction * (1 / direction.length), paper: style.paper,
       isCased: liesOnAnotherHead(layout, within: pen.length), tag, on: &canvas)

@@ -68,7 +68,7 @@ extension Panel {
     }
   }
 
-  /// The stages that have no ribbon, as narrow bands under their lanes.
+  /// The stages that have no ribbon, as narrow bands on their lanes.
   var quietStages: [(rect: Rect, stage: Stage)] {
     guard story.witness ?? story.hub != nil else { return [] }
     return story.stages(on: axes.time, style, beside: arrows.map(\.arrow)).filter { !story.hasRibbon($0) }.compactMap {
@@ -140,11 +140,11 @@ extension StateLook {
 
   private var hasEdges: Bool { self != .ruling && self != .probing }
 
-  /// Faint enough for the line of a lane to keep its contrast on it, and with edges where its ribbon would have them.
+  /// In place of the line of its lane, with edges where its ribbon would have them.
   fileprivate func draw(band rect: Rect, _ way: FigureOptions.Orientation, _ tag: Tag, on canvas: inout Canvas) {
     let theme = canvas.theme
-    canvas.fill(.rect(rect), theme.paper.mixed(with: tint(theme), by: 0.9), tag, in: .band)
-    for side in hasEdges ? rect.sides(along: way) : [] { canvas.stroke(side, edge(theme), width: 0.6, tag, in: .band) }
+    canvas.fill(.rect(rect), tint(theme), tag, in: .lane)
+    for side in hasEdges ? rect.sides(along: way) : [] { canvas.stroke(side, edge(theme), width: 0.8, tag, in: .lane) }
   }
 
   /// - Parameter name: nil in the legend.
@@ -172,8 +172,6 @@ extension Legend {
       Page.LegendEntry(words: stage.words[0], swatchWidth: 10) { canvas, point in
         let band = Rect(center: point + Point(5, 0), width: 2 * Panel.quietStage, height: 15)
         stage.look.draw(band: band, .down, Tag(.legend), on: &canvas)
-        canvas.stroke(
-          .line(point + Point(5, -7.5), point + Point(5, 7.5)), canvas.theme.rule, width: 1.5, Tag(.legend), in: .mark)
       }
     }
   }

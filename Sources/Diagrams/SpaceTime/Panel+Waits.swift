@@ -98,14 +98,10 @@ extension Panel {
         .line(wait.start, wait.end), canvas.theme.client, width: 1.2, dash: Self.dashOfWait,
         Tag(.decoration, style: "wait"), in: .band)
     }
-    for (bands, style) in [(preparedBands, "prepared"), (timeoutBands, "timer runs")] {
-      for band in bands {
-        canvas.fill(.rect(band), Self.tintOfWait(canvas.theme), Tag(.panel, style: style), in: .ground)
-      }
+    for band in timeoutBands {
+      canvas.fill(.rect(band), Self.tintOfWait(canvas.theme), Tag(.panel, style: "timer runs"), in: .ground)
     }
-    for band in preparedBands {
-      canvas.drawEdges(ofWait: band, axes.orientation, Tag(.decoration, style: "edge of a wait"))
-    }
+    for band in preparedBands { canvas.draw(prepared: band, axes.orientation, Tag(.panel, style: "prepared")) }
     for band in queueBands {
       canvas.fill(.rect(band), Self.tintOfQueue(canvas.theme), Tag(.panel, style: "message waits"), in: .band)
     }
@@ -132,9 +128,11 @@ extension Canvas {
     stroke(.line(line.end - half, line.end + half), color, width: 1.6, tag, in: .mark)
   }
 
-  /// Its tint alone is hardly seen beside the line of its lane, and not at all on the ground of an enlargement in print.
-  fileprivate mutating func drawEdges(ofWait band: Rect, _ way: FigureOptions.Orientation, _ tag: Tag) {
-    for side in band.sides(along: way) { stroke(side, theme.ask, width: 0.6, tag, in: .band) }
+  /// A narrow ribbon in place of the line of its lane: with that line in it, many of them would be a fence of stripes.
+  fileprivate mutating func draw(prepared band: Rect, _ way: FigureOptions.Orientation, _ tag: Tag) {
+    fill(.rect(band), theme.askFill, tag, in: .lane)
+    let edge = tag.kind == .legend ? tag : Tag(.decoration, style: "edge of a wait")
+    for side in band.sides(along: way) { stroke(side, theme.ask, width: 0.8, edge, in: .lane) }
   }
 }
 
@@ -165,7 +163,7 @@ extension Legend {
         panel.preparedBands.isEmpty
         ? "its timer runs" : "\(panel.story.dialect.words[.prepare].done), waits for the decision"
       entries.append(
-        bandEntry(words, Panel.tintOfWait(theme), hasEdges: !panel.preparedBands.isEmpty, along: panel.axes, theme))
+        bandEntry(words, Panel.tintOfWait(theme), isPrepared: !panel.preparedBands.isEmpty, along: panel.axes, theme))
     }
     if let panel = panels.first(where: { !$0.queueBands.isEmpty }) {
       let settings = panel.story.facts.header.settings.map(\.key)
@@ -199,14 +197,14 @@ extension Legend {
 
   /// A piece of a lane on its tint.
   private static func bandEntry(
-    _ words: String, _ tint: Color, hasEdges: Bool = false, along axes: Axes, _ theme: Theme
+    _ words: String, _ tint: Color, isPrepared: Bool = false, along axes: Axes, _ theme: Theme
   ) -> Page.LegendEntry {
     let width = axes.orientation == .down ? 8.0 : 16
     return Page.LegendEntry(words: words, swatchWidth: width) { canvas, point in
       let (half, centre) = (axes.point(along: 8, across: 0), point + Point(width / 2, 0))
       let band = Rect(center: centre, width: width, height: 24 - width)
+      if isPrepared { return canvas.draw(prepared: band, axes.orientation, Tag(.legend)) }
       canvas.fill(.rect(band), tint, Tag(.legend), in: .band)
-      if hasEdges { canvas.drawEdges(ofWait: band, axes.orientation, Tag(.legend)) }
       canvas.stroke(.line(centre - half, centre + half), theme.rule, width: 1.6, Tag(.legend), in: .mark)
     }
   }
