@@ -42,6 +42,8 @@ struct ArrowLayouter {
   /// Free space between what lies on a lane and the messages of that lane, and round lanes that messages pass; 1 is that
   /// of pictures of their own.
   var air = 1.0
+  /// Half of the gap at a lane that is only a line, in pixels; nil for what goes with ``air``.
+  var gapAtLine: Double?
   /// By step of a sender: the lanes at which its upright broadcast arrives. It has no gap there, or it would seem to be passed on.
   var served: [NodeStep: [NodeID]] = [:]
   var nudges = Nudges()
@@ -384,6 +386,6 @@ struct ArrowLayouter {
       }
     }
     if isOverRibbon(point, node) { return ribbon + Metrics.tunnel * air }
-    return max(1 + (Metrics.tunnel + 2) * air, halfOfBand(at: point) + Metrics.tunnel * air)
+    return max(gapAtLine ?? 1 + (Metrics.tunnel + 2) * air, halfOfBand(at: point) + Metrics.tunnel * air)
   }
 }

@@ -167,10 +167,20 @@ extension DrawnRun {
 
   /// For a legend: "the first 205 ms", "the last 1.2 s", where it is a part without them.
   func endsLeftOut(of whole: DrawnRun) -> [String] {
-    startLeftOut(of: whole) + (to < whole.to ? ["the last \(whole.to - to)"] : []) + routineCommands { !contains($0) }
+    startLeftOut(of: whole) + (whole.isMissed(from: to, to: whole.to) ? ["the last \(whole.to - to)"] : [])
+      + routineCommands { !contains($0) }
   }
 
-  func startLeftOut(of whole: DrawnRun) -> [String] { from > whole.from ? ["the first \(from - whole.from)"] : [] }
+  func startLeftOut(of whole: DrawnRun) -> [String] {
+    whole.isMissed(from: whole.from, to: from) ? ["the first \(from - whole.from)"] : []
+  }
+
+  /// Whether a time is worth a word where it is left out: not one that is shorter than a message takes, and has no event but timers and first states.
+  private func isMissed(from: Instant, to: Instant) -> Bool {
+    guard from < to else { return false }
+    return to - from > typicalLatency
+      || facts.events(from: from, to: to).contains { $0.kind != .timer && ($0.kind != .state || $0.time > .zero) }
+  }
 
   /// Whether it arrives at a node that leads, and goes on leading.
   func reachesLeader(_ arrow: Arrow) -> Bool {

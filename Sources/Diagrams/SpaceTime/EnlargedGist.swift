@@ -11,6 +11,8 @@ struct EnlargedGist {
   /// One, or two side by side.
   let zooms: [ZoomPanel]
 
+  private static let mostLanesRepeated = 6
+
   /// An ``Abdication``, of a duel what one acceptor sees, of a blocked commit both phases, and else the exchanges of which the weightiest remarks tell. Nil where
   /// no remark tells of any, or where they cannot be enlarged.
   init?(_ gist: Gist, in plain: Overview) {
@@ -88,8 +90,10 @@ struct EnlargedGist {
     let lines = troubles.filter { !zooms.flatMap(\.arrows).contains($0) || told.tellsDeposition(by: $0) }
     let ticks = GistStrip.commonLosses(among: gist.arrows, in: told)
     let above = Set(lines.filter { !ticks.contains($0) }.flatMap { [$0.source, $0.target] })
+    // The lanes of the enlargement are found again above it, unless these are many or other incidents need the room.
+    let mayFold = lanes > Self.mostLanesRepeated || story.facts.faults.count > 1
     if let (few, row) = overview.withLanesOfClient
-      ?? overview.withOneFollower(of: zooms[0].frame.order, beside: above, ofLanes: lanes)
+      ?? (mayFold ? overview.withOneFollower(of: zooms[0].frame.order, beside: above, ofLanes: lanes) : nil)
     {
       (self.overview, bystanders, self.zooms) = (few, row, zooms)
       return

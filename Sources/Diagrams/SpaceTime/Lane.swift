@@ -75,7 +75,7 @@ struct Lane {
       stretches = stretches.flatMap { $0.from > story.from ? [$0] : parted($0, in: story, on: time) }
     }
     if story.showsGist || tellsPower, !story.isChronicle, !story.enlargesChronicle {
-      stretches = stretches.flatMap { partedByFaults($0, in: story) }
+      stretches = stretches.flatMap { partedByFaults($0, in: story, on: time) }
     }
     joinCrowds(in: story, on: time)
   }

@@ -90,7 +90,7 @@ struct LeaderStrip {
       let name = story.timeline.name(node)
       guard term.isKnown else { return [name] }
       let era = story.dialect.short(term)
-      return (story.isChronicle ? ["\(Wording.called(name)) in \(era)"] : []) + [
+      return (story.showsGist ? ["\(Wording.called(name)) in \(era)"] : []) + [
         "\(Wording.called(name))\(Wording.called(name) == name ? "" : ",") \(era)", name,
       ]
     }

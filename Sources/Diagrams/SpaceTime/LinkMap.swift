@@ -12,12 +12,9 @@ struct LinkMap {
   /// How far below the boxes the link runs that is cut.
   private static let drop = 14.0
 
-  /// Nil without a ``Severance``, and where a wall on `canvas` says all of that in words.
-  init?(of story: DrawnRun, unlessToldOn canvas: Canvas) {
-    guard let severance = story.severance,
-      let words = story.facts.cuts.first?.wordsOfSeverance(in: story.timeline).first,
-      !canvas.items.contains(where: { if case .text(let text) = $0.shape { text.string == words } else { false } })
-    else { return nil }
+  /// Nil without a ``Severance``.
+  init?(of story: DrawnRun) {
+    guard let severance = story.severance else { return nil }
     let others = story.timeline.nodeIDs.filter { !severance.sides.joined().contains($0) }
     groups = [severance.sides[0], others, severance.sides[1]].map { $0.map(story.timeline.name) }
     title = story.facts.cuts.count > 1 ? "Links during each cut" : "Links during the cut"

@@ -389,7 +389,7 @@ struct Overview {
   ) -> Double {
     var y = votes?.draw(from: y + 10, page, on: &canvas) ?? y
     y = LogExcerpt(of: story, width: options.width)?.draw(from: y + 4, page, on: &canvas) ?? y
-    y = LinkMap(of: story, unlessToldOn: canvas)?.draw(from: y + 8, page, on: &canvas) ?? y
+    y = LinkMap(of: story)?.draw(from: y + 12, page, on: &canvas) ?? y
     y = page.drawRemarks(remarks, of: story, from: y + 14, on: &canvas)
     var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend ?? [])
     legend += signs.legend(time, canvas.theme)

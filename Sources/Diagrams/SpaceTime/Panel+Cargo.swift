@@ -139,7 +139,8 @@ extension Panel {
       let hasNews = !rounds.contains(arrow.departure) && !wordsWithCommit(of: arrow).isEmpty
       let news = hasNews && tally == nil ? newCommit(in: arrow).map(words(ofCommit:)) : nil
       let isAddressed = addressed.contains(arrow.departure) || axes.orientation == .right
-      guard let words = tally ?? news ?? (isAddressed ? nil : secondLine(of: arrow)),
+      let last = secondLine(of: arrow).map { arrow.isAnswer ? "(\($0))" : $0 }
+      guard let words = tally ?? news ?? (isAddressed ? nil : last),
         let text = placer.place(words, asSecondLineOf: first, on: canvas)
       else { continue }
       if news != nil { rounds.insert(arrow.departure) } else if tally == nil { addressed.insert(arrow.departure) }

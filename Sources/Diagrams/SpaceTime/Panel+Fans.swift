@@ -22,13 +22,13 @@ extension Panel {
       other.departure == arrow.departure && other.type == arrow.type && other.detail == arrow.detail
     }
     let (sent, drawn) = (story.arrows.filter(isAlike), arrows.map(\.arrow).filter(isAlike))
-    // Beside a rival that says so, a winner that does not would seem to ask fewer.
+    // Beside a rival that says so, a winner that does not would seem to ask fewer; and so would anybody in an enlargement that lacks lanes.
     let asks = Dictionary(grouping: arrows.map(\.arrow).filter { $0.messageClass == .ask }, by: \.departure).values
     let isThinned =
       arrow.messageClass == .ask && !isPhase
       ? drawn.count == 1
         || story.showsGist && drawn.count < sent.count { $0.fate == .received }
-          && asks.contains { $0.count == 1 && $0[0].term == arrow.term }
+          && (isLabelledGist && !story.isDuel || asks.contains { $0.count == 1 && $0[0].term == arrow.term })
       : drawn.count < sent.count { $0.fate == .received && axes.lanes.contains($0.target) }
     let pale = (backdrop.map(\.arrow) + stubs.map(\.arrow)).count(where: isAlike)
     let isWhole = drawn.count + pale >= sent.count { $0.fate == .received && axes.lanes.contains($0.target) }

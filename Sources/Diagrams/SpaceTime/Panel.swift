@@ -164,6 +164,8 @@ struct Panel {
     (layouter.nudges, layouter.bands) = (
       Nudges(of: arrows, in: story, on: axes), Self.preparedBands(story, axes, style)
     )
+    // Few lines that pass many close lanes would look dashed.
+    if story.isDistilled, style.labels == .all, axes.lanes.count > 5 { layouter.gapAtLine = 2.2 }
     if story.isChronicle {
       layouter.served = Dictionary(grouping: arrows, by: \.departure).mapValues { $0.map(\.target) }
     }

@@ -25,8 +25,6 @@ struct SideNotes {
 
   /// Pixels between two remarks in the margin: a blank line where the plot is long enough, so that they are not read as one paragraph.
   private static let betweenNotes = (usual: 17.0, least: 8.0)
-  /// A remark and its principle are short up to so many.
-  private static let mostLinesInMargin = 6
 
   /// The band at the end of a plot is about as high.
   private static let mostLinesBelowPlot = 2.0
@@ -38,8 +36,7 @@ struct SideNotes {
   /// Zero where there are none.
   var bottom: Double { notes.last?.bottom ?? 0 }
 
-  /// Those of one instant are one paragraph. A principle stands where it bends no tie, and makes the picture hardly longer;
-  /// one that is an aside only where it moves no remark.
+  /// Those of one instant are one paragraph. A principle stands where it bends no tie, and makes the picture hardly longer.
   init(_ callouts: [Callout], of story: DrawnRun, beside panel: Panel, _ page: Page, x: Double, _ canvas: Canvas) {
     let callouts = Self.paragraphs(of: callouts, panel)
     let texts = callouts.map { page.lines(of: $0.text, width: page.right - x, canvas: canvas) }
@@ -50,17 +47,13 @@ struct SideNotes {
       return Self.stacked(callouts, texts, below, beside: panel, x: x, liftsLast: liftsLast)
     }
     let plain = notes(with: [:])
-    let rule = Principles(of: story)
     // Remarks that reach below the plot as they are get no longer.
     let (bottom, end) = (plain.last?.bottom ?? 0, panel.axes.time.end)
-    let isFull = rule.areAside || bottom > end + Metrics.noteLeading || story.witness != nil && end > Self.shortPlot
+    let isFull = bottom > end + Metrics.noteLeading || story.witness != nil && end > Self.shortPlot
     let lowest = max(bottom, end) + (isFull ? 1 : 5) * Metrics.noteLeading
-    let principles = rule.chosen(for: callouts) { index, principle in
-      texts[index].count + page.lines(ofPrinciple: principle, width: page.right - x, canvas: canvas).count
-        <= Self.mostLinesInMargin
-    } where: { principles in
+    let principles = Principles.chosen(for: callouts) { principles in
       zip(notes(with: principles), plain).allSatisfy {
-        (rule.areAside ? $0.position == $1.position : !$0.isBent || $0.tie == $1.tie) && $0.bottom <= lowest
+        (!$0.isBent || $0.tie == $1.tie) && $0.bottom <= lowest
       }
     }
     let (lifted, hanging) = (notes(with: principles, liftsLast: true), notes(with: principles))

@@ -35,14 +35,14 @@ struct StoryEnds {
         ? "no more messages are sent" : "\(count.formattedWithSeparators) more \(count == 1 ? "message" : "messages")"
       let deeds = Self.deeds(after: story.to, in: whole)
       let isSilent = !whole.arrows.contains { $0.end > story.to }
-      let counted = isSilent ? "\(story.noMessages) in the last \(whole.to - story.to)" : "\(length): \(messages)"
+      let counted = isSilent ? "\(story.noMessages) in the last \(whole.to - story.to)" : "\(messages) \(length)"
       let asked = whole.facts.hasRoles ? 0 : whole.facts.requests.count { $0.at > story.to }
       let all = (asked == 0 ? [] : [Wording.count(asked, "more request")]) + deeds
       // As many as have room, and that there are others.
       let lists = all.indices.reversed().map { last in
         all[...last].joined(separator: ", ") + (last == all.count - 1 ? "" : ", and more")
       }
-      after = lists.map { "\(length): \($0)" } + [counted, length]
+      after = lists.map { all.count == 1 && asked == 0 ? "\($0) \(length)" : "\(length): \($0)" } + [counted, length]
     }
   }
 

@@ -81,7 +81,7 @@ extension Panel {
       arrows.map(\.arrow).compactMap { arrow in secondLine(of: arrow).map { Said(step: arrow.departure, words: $0) } })
     let said = labels.count { item in
       guard case .text(let text) = item.shape else { return false }
-      return wanted.contains { text.string.hasSuffix($0.words) }
+      return wanted.contains { text.string.contains($0.words) }
     }
     return max(wanted.count - said, 0)
   }

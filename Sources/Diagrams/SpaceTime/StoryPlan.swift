@@ -290,6 +290,8 @@ struct StoryPlan {
       // Before a band there is room for the words on a commit.
       let room = Elapsed(microseconds: run.typicalLatency.microseconds / 3)
       anchors += run.localEvents.filter { $0.event.kind == .commit }.map { $0.event.time + room }
+      // And for the crosses of answers that find their leader down.
+      anchors += run.unheardConsents(to: arrows, withEntries: true).filter { $0.end - $0.start < room * 6 }.map(\.end)
       // And a node that comes back is seen to be away, and to be there.
       let returns = run.showsIncidents ? run.facts.outages.filter { !$0.stretch.isOpen }.map(\.stretch.to) : []
       anchors += returns.filter(run.contains).flatMap { [$0 - room, $0 + room] }

@@ -175,8 +175,11 @@ extension Story {
     }
     return Self.grouped(stranded) { Set($0.holders) == Set($1.holders) }.prefix(2).map { group in
       let last = group.max { $0.lastHeld < $1.lastHeld } ?? group[0]
+      let ends = group.compactMap { entry in facts.overwritings.last { $0.old == entry.value && $0.isGone } }
+      let areGone = ends.count == group.count && words.seenUntil == nil
+      let isMajority = majority.size == majority.nodeCount / 2 + 1
       return Draft(
-        ReachesNoMajority(entries: group, isMajority: majority.size == majority.nodeCount / 2 + 1), at: last.lastHeld,
+        ReachesNoMajority(entries: group, isMajority: isMajority, ends: areGone ? ends : []), at: last.lastHeld,
         node: last.holders.last ?? last.holders[0],
         Weight.stranded)
     }

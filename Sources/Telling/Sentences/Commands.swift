@@ -188,13 +188,15 @@ struct ReachesNoMajority: Remark {
   let entries: [UncommittedEntry]
   /// Whether a majority is what it takes; otherwise that is called a quorum.
   let isMajority: Bool
+  /// The overwritings after which no log holds them any more; none where one of them is still held.
+  var ends: [Overwriting] = []
 
   func told(in words: Wording) -> Prose {
     let (first, isOne) = (entries[0], entries.count == 1)
     let what =
       "\(words.value(first.value))\(words.more(than: entries)) \(isOne ? "reaches" : "reach") no \(isMajority ? "majority" : "quorum"):"
     let verb = first.holders.count == 1 ? "appends" : "append"
-    let open = words.never(words.commit.done)
+    let open = ends.isEmpty ? words.never(words.commit.done) : "never \(words.commit.done)"
     let fate = isOne ? "it, and it is \(open)" : "them, and they are \(open)"
     return say("", what, " only \(words.list(first.holders)) \(verb) \(fate).")
   }

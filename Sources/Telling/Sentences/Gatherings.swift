@@ -2,16 +2,19 @@ import Dialects
 import Facts
 import Timelines
 
-/// "C has “prepare” from four others (five of seven, with its own), and sends “commit”", "B has heard from six others: five say attack, one retreat."
+/// "C has “prepare” from five of seven, itself included, and sends “commit”", "B has heard from six others: five say attack, one retreat."
 struct Gathers: Remark {
   let gathering: Gathering
   let nodes: Count
 
   func told(in words: Wording) -> Prose {
     func named(_ type: LabelID) -> String { "“\(words.type(words.text(type), limit: 20))”" }
-    let has =
-      "\(words.name(gathering.node)) has \(gathering.type.map(named) ?? "heard") from \(Wording.word(gathering.messages.count)) others"
-      + (gathering.voices.map { " (\(Wording.share($0, of: nodes.number)), with its own)" } ?? "")
+    let (others, all) = (
+      "\(Wording.word(gathering.messages.count)) others", gathering.voices.map { Wording.share($0, of: nodes.number) }
+    )
+    // What they say is counted among the others.
+    let whom = all.map { tally(words) == nil ? "\($0), itself included" : "\(others) (\($0), with its own)" } ?? others
+    let has = "\(words.name(gathering.node)) has \(gathering.type.map(named) ?? "heard") from \(whom)"
     guard let next = gathering.next else { return tally(words).map { say("", has, ": \($0).") } ?? say(has + ".") }
     let (deed, reason) = words.deed(ofType: next) ?? ("sends \(named(next))", "")
     return say("\(has)\(tally(words).map { " (\($0))" } ?? ""), and ", deed, reason + ".")
