@@ -42,6 +42,8 @@ public enum Occasion: Hashable, Sendable {
     case handover
     /// The voters change.
     case members
+    /// A majority holds a command that its leader will not live to commit.
+    case storage
     /// A promise reports a command.
     case report
     /// A value is proposed in a ballot.

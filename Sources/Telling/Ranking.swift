@@ -117,6 +117,7 @@ enum Weight {
   static let takesEffectOnce = 83
   static let finishedCommand = 81
   static let reportsCommand = 75
+  static let storedByMajority = 74
   static let arrival = 45
   static let servesAgain = 67
   static let askedAgain = 75

@@ -19,7 +19,7 @@ struct ForesightTests {
     StandsCutOff.self, CommandCommitted.self, TakesEffectOnce.self, Equivocates.self, Wins.self, Outbids.self,
     RequestsLost.self, StandsBehindCut.self, StandsAsTold.self, CommandArrives.self, ReportsCommand.self,
     AllPrepared.self, ManagerDecides.self, Gathers.self, Sends.self, HonestAgree.self, VotesAfterWrite.self,
-    ChosenUnawares.self, WaitBehindCut.self,
+    ChosenUnawares.self, WaitBehindCut.self, StoredByMajority.self,
   ]
 
   /// Sentences that become true with a loss, a last answer or a last copy, whose instant they do not name.

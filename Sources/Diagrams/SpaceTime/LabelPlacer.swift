@@ -392,7 +392,7 @@ struct LabelPlacer {
     let covers = obstacles.faintLines.near(grown.bounds).contains {
       $0.message != request.message && grown.isTouched(by: $0.segment)
     }
-    if covers { cost += 10 }
+    if covers { cost += 15 }
     if cost >= least { return .infinity }
     return cost + ambiguity(of: box, request)
   }

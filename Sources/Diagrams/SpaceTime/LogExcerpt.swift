@@ -68,7 +68,7 @@ struct LogExcerpt {
       guard copies.contains(cell.index) else { return cell }
       // A repeat stays in the log, and must not look like an entry that is overwritten.
       return cell.index > first
-        ? Cell(index: cell.index, entry: cell.entry, words: "repeat, skipped")
+        ? Cell(index: cell.index, entry: cell.entry, words: "same request: skipped")
         : Cell(index: cell.index, entry: cell.entry, isVain: false, words: "takes effect")
     }
     return [("\(story.name(of: node, within: 16))’s log when it answers", cells)]
@@ -84,7 +84,8 @@ struct LogExcerpt {
   func draw(from y: Double, _ page: Page, on canvas: inout Canvas) -> Double {
     let titles = logs.map { canvas.width($0.title, size: Metrics.noteSize, weight: .semibold) + 10 }
     let room = page.right - page.left - titles.reduce(0, +) - 24 * Double(logs.count - 1)
-    let width = min(Self.cell.width, room / Double(max(logs.reduce(0) { $0 + $1.cells.count }, 1)))
+    let said = logs.flatMap(\.cells).map { canvas.width($0.words, size: Metrics.smallSize, weight: .semibold) + 8 }
+    let width = min(said.reduce(Self.cell.width, max), room / Double(max(logs.reduce(0) { $0 + $1.cells.count }, 1)))
     var x = page.left
     for (log, title) in zip(logs, titles) {
       canvas.text(

@@ -108,7 +108,8 @@ struct MarkLayout: Hashable {
         let words = words(ofClient: event, isDecided: decided.contains(event.label), story)
         // In a fan of slanted lines a slanted response would be one more.
         let isLevel =
-          story.showsKeyMessages && sign.kind != .request && (axes.orientation == .down || style.labels == .all)
+          (story.showsKeyMessages || story.mayRearrange && axes.orientation == .down) && sign.kind != .request
+          && (axes.orientation == .down || style.labels == .all)
           && arrows.contains { $0.source == sign.node && $0.start == sign.at }
           && (story.showsChains || !marks.contains { $0.at == sign.at && $0.node == sign.node && $0.outside != nil })
         var mark = outer(sign.kind, event, shortened(words, story), axes, rim(at: sign), isLevel: isLevel, after: marks)

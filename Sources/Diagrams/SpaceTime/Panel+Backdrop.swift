@@ -54,7 +54,7 @@ extension DrawnRun {
 }
 
 extension Panel {
-  /// Whether its pale lines only complete what key messages begin. They are then fainter, and words may stand on them.
+  /// Whether its pale lines only complete what key messages begin. Words may then stand on them, if need be.
   var hasFaintBackdrop: Bool { story.isDistilled }
 
   /// What words keep off: the heads of pale lines and stubs, or the crosses of faint lines.
@@ -103,8 +103,7 @@ extension Panel {
   /// Thin and pale, with the dash and the head of its kind; grey where colours tell values.
   func pen(behind arrow: Arrow, _ theme: Theme) -> Pen {
     var pen = Pen(look(of: arrow), .overview, theme: theme)
-    let color = (usualValue == nil ? pen.color : theme.neutral).opacity(
-      (pen.dash.isEmpty ? 0.55 : 0.7) - (hasFaintBackdrop ? 0.15 : 0))
+    let color = (usualValue == nil ? pen.color : theme.neutral).opacity(pen.dash.isEmpty ? 0.55 : 0.7)
     (pen.color, pen.width, pen.length) = (color.over(style.paper), 0.9, 6.5)
     return pen
   }

@@ -20,18 +20,18 @@ package struct HeldByMajority: Hashable, Fact {
 }
 
 extension RunFacts {
-  /// When so many nodes first held an entry that was overwritten later; nil when they never did. O(events).
-  package func held(_ lost: Overwriting, by majority: Int) -> HeldByMajority? {
+  /// When so many nodes first held a value at one place of their logs; nil when they did not up to `end`. O(events).
+  package func held(_ value: LabelID, at index: Int, by majority: Int, until end: Instant) -> HeldByMajority? {
     var holders: Set<NodeID> = []
-    for event in timeline.events where event.time <= lost.at && [.append, .truncate].contains(event.kind) {
+    for event in timeline.events where event.time <= end && [.append, .truncate].contains(event.kind) {
       let entry = timeline.entries[event.entry]
-      if event.kind == .append, entry.index == lost.index, entry.value == lost.old {
+      if event.kind == .append, entry.index == index, entry.value == value {
         holders.insert(event.node)
-      } else if entry.index == lost.index || event.kind == .truncate && entry.index < lost.index {
+      } else if entry.index == index || event.kind == .truncate && entry.index < index {
         holders.remove(event.node)
       }
       if holders.count >= majority {
-        return HeldByMajority(value: lost.old, index: lost.index, nodes: holders.sorted(), at: event.time)
+        return HeldByMajority(value: value, index: index, nodes: holders.sorted(), at: event.time)
       }
     }
     return nil

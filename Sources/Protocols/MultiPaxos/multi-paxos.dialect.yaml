@@ -77,6 +77,7 @@ principles:
   restart: What it has promised and accepted is on its disk.
   isolation: "A leader cannot see a cut: it only misses the answers."
   candidacy: One prepare asks for all slots at once.
+  storage: It is chosen all the same, though nobody knows.
   report: A new leader has to propose again what the promises report.
   victory: A majority now rejects lower ballots.
   overlap: A majority has promised the higher ballot, and accepts nothing of the old one.

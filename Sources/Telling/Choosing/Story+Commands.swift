@@ -26,7 +26,9 @@ extension Story {
   /// An entry that a majority held and that was overwritten all the same, and logs that a new leader found to differ.
   private func logRemarks() -> [Draft] {
     let unsafe = episodes.overwrittenCommands().first { $0.holders.count >= majority.size }
-    let held = majority.isKnown && facts.hasFixedVoters ? unsafe.flatMap { facts.held($0, by: majority.size) } : nil
+    let held =
+      majority.isKnown && facts.hasFixedVoters
+      ? unsafe.flatMap { facts.held($0.old, at: $0.index, by: majority.size, until: $0.at) } : nil
     let repaired = episodes.repairedLogs()
     return [
       held.map {
@@ -45,7 +47,9 @@ extension Story {
       remark(on: $0, isInherited: true, Weight.finishedCommand)
     }
     let isNews = episodes.falls.isEmpty && episodes.divisions.isEmpty
-    drafts += episodes.inheritedCommands().prefix(1).compactMap { remark(onReportOf: $0.command) }
+    drafts += episodes.inheritedCommands().prefix(1).flatMap {
+      [remark(onStorageOf: $0), remark(onReportOf: $0.command)].compactMap(\.self)
+    }
     if isNews, plain.count <= 2 || words.dialect.capabilities.has(.slots), let first = plain.first {
       drafts += remarks(onArrivalOf: first)
     }
@@ -68,6 +72,9 @@ extension Story {
 
   private func remark(on command: Command, isInherited: Bool, _ weight: Int) -> Draft {
     var remark = CommandCommitted(command: command, isInherited: isInherited, nodes: Count("nodes", facts.nodes.count))
+    // Another remark of that instant counts those whom its node has heard.
+    remark.tellsHolders =
+      !(needsExplaining && facts.gatherings.contains { $0.at == command.commitment.at && $0.voices != nil })
     remark.joint = facts.membershipChanges.first { change in
       !change.joint.isEmpty && change.at == command.request.at && facts.requests.count { $0.at == change.at } == 1
     }
@@ -102,6 +109,18 @@ extension Story {
       guard words.dialect.capabilities.has(.slots), remark.ballot != nil else { return [] }
     }
     return [Draft(remark, at: asked.at, node: asked.node, Weight.arrival)]
+  }
+
+  /// That a majority has a command of a leader that falls before anybody stands: this is why it outlives that leader.
+  private func remark(onStorageOf inherited: InheritedCommand) -> Draft? {
+    let (request, commitment) = (inherited.command.request, inherited.command.commitment)
+    guard needsExplaining, countsAnswers, let next = facts.elections.first(where: { $0.start > request.at })?.start,
+      let held = facts.held(request.text, at: commitment.index, by: majority.size, until: min(next, commitment.at)),
+      held.at >= facts.begin, held.at < commitment.at
+    else { return nil }
+    let last = facts.events(from: held.at, to: held.at).last { $0.kind == .append && held.nodes.contains($0.node) }
+    return Draft(
+      StoredByMajority(entry: held, majority: majority), at: held.at, node: last?.node, Weight.storedByMajority)
   }
 
   /// The first promise from which the node that finishes a command hears of it, before it leads.

@@ -57,6 +57,7 @@ extension Moment {
     case let members as MembersChange where members.change.comesWithLeader:
       self.init(.state, roles: [.leader], isAfter: true)
     case is MembersChange: self.init(.membership)
+    case is StoredByMajority: self.init(.append)
     case is CommandCommitted: self.init(.commit)
     case is EntryOverwritten, is Discards: self.init(.truncate)
     case is AskedAgain, is CommandArrives: self.init(.request)

@@ -73,6 +73,7 @@ extension Remark {
     case is DeafDepose: .disruption
     case is HandsOver: .handover
     case is MembersChange: .members
+    case is StoredByMajority: .storage
     case is ReportsCommand: .report
     case is Proposes: .proposal
     case let commit as CommandCommitted where !commit.isInherited: .commit

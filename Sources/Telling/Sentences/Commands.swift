@@ -12,9 +12,11 @@ struct CommandCommitted: RemarkOnMessage {
   var answer: DecidingAnswer?
   /// The joint configuration that its entry holds, where that is only the first step to the voters that are asked for.
   var joint: MembershipChange?
+  var tellsHolders = true
 
   func toldBriefly(in words: Wording) -> Prose {
-    CommandCommitted(command: command, isInherited: isInherited, nodes: nodes, joint: joint).told(in: words)
+    CommandCommitted(command: command, isInherited: isInherited, nodes: nodes, joint: joint, tellsHolders: tellsHolders)
+      .told(in: words)
   }
 
   func told(in words: Wording) -> Prose {
@@ -45,7 +47,7 @@ struct CommandCommitted: RemarkOnMessage {
 
   /// ": A and B hold it".
   private func holding(_ holders: [NodeID], _ words: Wording) -> String {
-    if holders.isEmpty { return "" }
+    if holders.isEmpty || !tellsHolders { return "" }
     let hold = holders.count == 1 ? "holds" : "hold"
     // After a colon it would be read as the reason, also where some of them do not count or fewer are enough.
     guard holders.count == nodes.number, holders.count > 2 else {
@@ -149,6 +151,17 @@ struct OnMajority: Remark {
     let share = Wording.share(entry.nodes.count, of: majority.nodeCount)
     return say(
       "\(words.value(entry.value)) ", "is on \(words.list(entry.nodes))", ", \(share), and not \(words.commit.done).")
+  }
+}
+
+/// "Four of six now hold x1, and it is not committed."
+struct StoredByMajority: Remark {
+  let entry: HeldByMajority
+  let majority: Majority
+
+  func told(in words: Wording) -> Prose {
+    let share = Wording.capitalised(Wording.share(entry.nodes.count, of: majority.nodeCount))
+    return say("", "\(share) now hold \(words.value(entry.value))", ", and it is not \(words.commit.done).")
   }
 }
 

@@ -253,10 +253,11 @@ struct Wins: RemarkOnMessage {
 
   func told(in words: Wording) -> Prose {
     let name = words.name(victory.winner)
-    let own = countsOwn && name.count <= 8 ? ", its own included" : ""
     let opening =
-      victory.decidingVoter.map {
-        "\(words.possessive($0)) \(words.answer.one) \(Wording.gives(name, words.share(majority)))\(own). "
+      victory.decidingVoter.map { voter in
+        let (answer, share) = ("\(words.possessive(voter)) \(words.answer.one)", words.share(majority))
+        return countsOwn && name.count <= 8
+          ? "With \(answer), \(name) has \(share), counting itself. " : "\(answer) \(Wording.gives(name, share)). "
       } ?? ""
     if let gap = victory.gap {
       return say(

@@ -13,14 +13,14 @@ struct Takeover: Sentence {
   var start: Instant { election.candidacies.first { $0.node == new.node }?.start ?? election.start }
 }
 
-/// "Cut from A, but not from a majority, C takes over."
+/// "C is cut from A, but wins a majority and takes over."
 struct TakesOverBehindCut: Headline {
   let takeover: Takeover
 
   func wordings(in words: Wording) -> [String] {
     let (old, new) = (words.name(takeover.old.node), words.name(takeover.new.node))
     return [
-      "Cut from \(old), but not from a \(words.majority), \(new) takes over",
+      "\(new) is cut from \(old), but wins a \(words.majority) and takes over",
       "Cut from the \(words.leader.one), a node takes over",
     ]
   }
