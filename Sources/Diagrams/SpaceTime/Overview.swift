@@ -350,7 +350,9 @@ struct Overview {
       (story.isChronicle || story.showsDecisive || story.showsIncidents)
         && !(subtitle.isEmpty && options.headline == "") ? 8.0 : 0
     let top = page.drawHeader(SpaceTimeFigure.headline(story, options), subtitle, on: &canvas) + air
-    return (top, drawRows(from: top, on: &canvas))
+    // Who reaches whom has to be known before the lanes are read.
+    let start = LinkMap(of: story).map { $0.draw(from: top - 6, page, on: &canvas) + 18 } ?? top
+    return (start, drawRows(from: start, on: &canvas))
   }
 
   /// Draws the rows above the lanes, and returns the y below the last.
@@ -389,7 +391,6 @@ struct Overview {
   ) -> Double {
     var y = votes?.draw(from: y + 10, page, on: &canvas) ?? y
     y = LogExcerpt(of: story, width: options.width)?.draw(from: y + 4, page, on: &canvas) ?? y
-    y = LinkMap(of: story)?.draw(from: y + 12, page, on: &canvas) ?? y
     y = page.drawRemarks(remarks, of: story, from: y + 14, on: &canvas)
     var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend ?? [])
     legend += signs.legend(time, canvas.theme)

@@ -133,7 +133,7 @@ extension Canvas {
 }
 
 extension Legend {
-  /// "other “ready”"; in a gist "not needed for the majority", and "answer to a node that is down".
+  /// "other “ready”"; in a gist "not needed for the majority", and "sent to a node that is down".
   static func backdropEntries(_ panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
     guard let panel = panels.first(where: { !$0.backdrop.isEmpty }) else { return [] }
     let (theme, lines) = (canvas.theme, panels.flatMap(\.backdrop))
@@ -155,7 +155,7 @@ extension Legend {
     let sample = isSaid ? nil : arriving.first(where: \.reachesTarget) ?? arriving.first
     return [
       sample.map { entry(words(ofPale: arriving.map(\.arrow), in: panel.story), like: $0) },
-      lost.map { entry("answer to a node that is down", like: $0) },
+      lost.map { entry("sent to a node that is down", like: $0) },
     ].compactMap(\.self)
   }
 

@@ -65,16 +65,15 @@ extension Panel {
       let areRounds = story.facts.hasRoles || count < rounds.count
       return (kind.isEmpty || !areRounds ? [] : [counted]) + leftOut
     }
-    let vacancy = story.facts.leaderless.first { $0.from <= fold.from && fold.to <= $0.to }
+    let isVacant = story.facts.leaderless.contains { $0.from <= fold.from && fold.to <= $0.to }
     let asksForLeader = story.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false
-    if let vacancy, asksForLeader {
+    if isVacant, asksForLeader {
       // It must not be taken for the whole of that time, which a headline tells.
-      let words =
-        "\(length)\(vacancy.length > fold.to - fold.from ? " more" : "") with no \(story.dialect.word(.leader))"
+      let words = "\(leftOut[1]) more with no \(story.dialect.word(.leader))"
       let isTimed = axes.lanes.contains { node in
         story.nodeEvents[node]?.contains { $0.kind == .timer && $0.time == fold.to } ?? false
       }
-      return (isTimed ? [words + ", while the timers run"] : []) + [words, length]
+      return (isTimed ? [words + ", while the timers run"] : []) + [words, leftOut[1]]
     }
     return story.showsChains ? leftOut : ["\(length) without a change", length]
   }
@@ -137,7 +136,8 @@ extension Panel {
         axes.along(Point($0.minX, $0.minY)) < fold.start && fold.end < axes.along(Point($0.maxX, $0.maxY))
       })
     {
-      let (length, name) = (fold.to - fold.from, Wording.called(story.name(of: manager, within: 16)))
+      let (hidden, name) = (axes.time.hidden(fold), Wording.called(story.name(of: manager, within: 16)))
+      let length = hidden.to - hidden.from
       return ["\(length) of waiting for \(name)", "\(length)"]
     }
     let undrawn = undrawn(in: fold)

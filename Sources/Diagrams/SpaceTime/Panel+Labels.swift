@@ -314,7 +314,8 @@ extension Panel {
         color: arrow.isTelling || tinted.contains(arrow.message) ? theme.ink : pen.color,
         need: need(of: arrow, carrying: cargo),
         twins: twins(of: arrow, carrying: cargo),
-        sides: !isLabelledGist ? (0, 3) : arrow.isAnswer ? (9, 0) : (0, 9), isOfReceiver: tally != nil,
+        sides: !isLabelledGist ? (0, 3) : arrow.isAnswer ? (9, 0) : (0, 9),
+        isOfReceiver: tally != nil || decides && axes.orientation == .down,
         namesTarget: isHiddenLoss(layout),
         secondLine: axes.orientation == .down ? secondLine(of: arrow) ?? report(of: arrow) : nil)
     }

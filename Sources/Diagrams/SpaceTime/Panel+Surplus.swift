@@ -29,7 +29,13 @@ extension Panel {
       $0.fate == .received && !known.contains($0.message) && $0.end <= story.to && story.deposes($0) && hasRoom(for: $0)
     }
     let unheard = story.unheardConsents(to: drawn, withEntries: axes.orientation == .down).filter(hasRoom)
-    return Array(Set(spared + deposing + unheard)).inOrderOfSending
+    // A candidate cannot know who is down, and asks that node too.
+    let futile = broadcasts.keys.flatMap(story.messages(leaving:)).filter {
+      $0.messageClass == .ask && $0.fate == .lost(.down) && !known.contains($0.message) && hasRoom(for: $0)
+        && knots.count(of: [$0], beside: drawn) == 0 && !knots.merges($0, with: drawn)
+    }
+    let isClear = futile.count == 1 && axes.orientation == .down && !drawn.contains(where: \.isLost)
+    return Array(Set(spared + deposing + unheard + (isClear ? futile : []))).inOrderOfSending
   }
 
   /// Where its majority is drawn, the requests that are granted too late, with their answers; else the lines of an entry.

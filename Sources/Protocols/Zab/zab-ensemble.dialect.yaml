@@ -62,7 +62,7 @@ rules:
   - no violation recorded
 principles:
   fall: "Followers are not told: they only miss its pings."
-  storage: Any majority that elects a leader includes one of them.
+  storage: Any majority that elects a leader has a node that holds it.
   isolation: "A leader cannot see a cut: it only misses the answers."
   victory: Writes wait until a majority has taken its history.
   overlap: A majority is in a higher epoch, and takes nothing more from the old leader.

@@ -78,8 +78,9 @@ extension Story {
       let absences = facts.outages.filter {
         others.contains($0.node) && wait.since < $0.stretch.from && $0.stretch.from < wait.outage.stretch.to
       }
-      drafts.append(
-        Draft(WaitsForManager(wait: wait, absences: absences), at: wait.since, node: wait.nodes.last, Weight.waits))
+      let last = transaction.prepared.last { $0.at == wait.since && wait.nodes.contains($0.node) }?.node
+      let remark = WaitsForManager(wait: wait, absences: absences)
+      drafts.append(Draft(remark, at: wait.since, node: last ?? wait.nodes.last, Weight.waits))
     }
     if let decision = facts.decided.first, decision.node == transaction.manager, facts.begin == .zero,
       words.text(decision.value) != words.dialect.capabilities.goodEnd,

@@ -74,14 +74,14 @@ struct CommandArrives: Remark {
   }
 }
 
-/// "C’s promise reports x1: it may be chosen already."
+/// "C’s promise reports x1: for all B knows, it is chosen."
 struct ReportsCommand: Remark {
   let promise: Message
 
   func told(in words: Wording) -> Prose {
     say(
       "\(words.possessive(promise.source)) \(words.answer.one) ", "reports \(words.value(promise.detail))",
-      ": it may be chosen already.")
+      ": for all \(words.name(promise.target)) knows, it is chosen.")
   }
 }
 
@@ -154,14 +154,13 @@ struct OnMajority: Remark {
   }
 }
 
-/// "Four of six now hold x1, and it is not committed."
+/// "A majority now holds x1, and it is not committed." It has no count: a picture may lack some of those lanes.
 struct StoredByMajority: Remark {
   let entry: HeldByMajority
   let majority: Majority
 
   func told(in words: Wording) -> Prose {
-    let share = Wording.capitalised(Wording.share(entry.nodes.count, of: majority.nodeCount))
-    return say("", "\(share) now hold \(words.value(entry.value))", ", and it is not \(words.commit.done).")
+    say("", "A \(words.majority) now holds \(words.value(entry.value))", ", and it is not \(words.commit.done).")
   }
 }
 
