@@ -48,7 +48,7 @@ struct LegendTests {
       }
     }
     // A pale line is mixed with its ground, which in an enlargement is not that of the legend. The paper in a hollow head is no ink.
-    let pale = scene.items.filter { ["backdrop", "stub", "start of an answer"].contains($0.tag.style) }.compactMap(
+    let pale = scene.items.filter { ["backdrop", "stub"].contains($0.tag.style) }.compactMap(
       Mark.init
     ).map(\.ink)
     func isUsed(_ ink: Ink) -> Bool {

@@ -32,14 +32,12 @@ struct NoLooseEndTests: SpaceTimeCases {
   func `a node that is seen to be asked is seen to answer`(name: String) throws {
     var (spared, mute) = (0, [String]())
     for (run, scene, call) in try pictures(of: name, seeds: 3) {
-      let (lines, starts) = (drawn(in: scene), messages(in: scene, styled: "start of an answer"))
-      let undrawn = Set(consents(of: run, drawn: lines)).subtracting(lines).subtracting(pale(in: scene))
+      let undrawn = Set(consents(of: run, drawn: drawn(in: scene))).subtracting(drawn(in: scene))
       spared += undrawn.count
-      mute += undrawn.subtracting(starts).map { "\(call): m\($0)" }
-      #expect(starts.isEmpty || text(.legendText, in: scene).contains("answer"), "\(call)")
+      mute += undrawn.subtracting(pale(in: scene)).map { "\(call): m\($0)" }
     }
     #expect(spared > 5)
-    // One that would lie along another line has no room.
+    // One that would run through the lines of a rival has no room.
     #expect(mute.count * 10 <= spared, "\(mute)")
   }
 
@@ -48,8 +46,7 @@ struct NoLooseEndTests: SpaceTimeCases {
     try #require(stories.count > 4)
     for (run, scene, call) in stories {
       let lost = run.events.filter { $0.kind == .drop && run.message($0.message).messageClass == .ok }
-      let starts = messages(in: scene, styled: "start of an answer").intersection(lost.map { Int($0.message.index) })
-      #expect(starts.count > 1, "\(call)")
+      #expect(pale(in: scene).intersection(lost.map { Int($0.message.index) }).count > 1, "\(call)")
     }
   }
 

@@ -74,14 +74,14 @@ struct CommandArrives: Remark {
   }
 }
 
-/// "C’s promise reports x1: for all B knows, it is chosen."
+/// "C’s promise reports x1: for all B knows, it may be chosen."
 struct ReportsCommand: Remark {
   let promise: Message
 
   func told(in words: Wording) -> Prose {
     say(
       "\(words.possessive(promise.source)) \(words.answer.one) ", "reports \(words.value(promise.detail))",
-      ": for all \(words.name(promise.target)) knows, it is chosen.")
+      ": for all \(words.name(promise.target)) knows, it may be chosen.")
   }
 }
 
