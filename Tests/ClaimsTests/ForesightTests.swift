@@ -10,7 +10,7 @@ import Timelines
 struct ForesightTests {
   /// What a sentence says of later times by itself, and the number of a cut among all.
   private static var datesItself: Regex<Substring> {
-    /from here on|, then |first of them here|by the end|at the end|throughout|is back|lands\.| for \d|The first cut|, as (?:do|is|are).* within \d/
+    /from here on|, then |first of them here|by the end|at the end|never committed|throughout|is back|lands\.| for \d|The first cut|, as (?:do|is|are).* within \d/
   }
 
   /// Sentences that were true by then, and of which only later events make one that is worth telling.

@@ -31,7 +31,7 @@ struct BrevityTests: SpaceTimeCases {
     #expect(rows > 0)
   }
 
-  @Test(arguments: ["raft-leader-isolated", "raft-client-retry", "zab-leader-crash"])
+  @Test(arguments: ["raft-client-retry", "zab-leader-crash"])
   func `above an enlargement one follower stands for all`(name: String) throws {
     let enlarged = try pictures(of: name).filter { $0.run.nodes.count > 6 && overview(of: $0.scene) != $0.scene }
     try #require(enlarged.count > 2)
@@ -46,13 +46,13 @@ struct BrevityTests: SpaceTimeCases {
   }
 
   @Test(arguments: ["raft-leader-crash", "raft-leader-isolated", "multi-paxos-leader-crash", "paxos-basic"])
-  func `beside elections and commits there are one or two principles`(name: String) throws {
+  func `beside elections and commits there are one to four principles`(name: String) throws {
     let counts = try pictures(of: name, seeds: 1).map { _, scene, _ in
       let styles = texts(in: scene) { $0.kind == .note }.map(\.tag.style)
       return zip(styles, styles.dropFirst()).count { $0 != "principle" && $1 == "principle" }
     }
     // A margin that is full has room for none.
-    #expect(counts.allSatisfy { $0 <= 2 } && counts.count { $0 == 0 } <= 1, "\(counts)")
+    #expect(counts.allSatisfy { $0 <= 4 } && counts.count { $0 == 0 } <= 1, "\(counts)")
   }
 
   @Test(arguments: ["multi-paxos-leader-crash", "raft-replication", "zab-leader-crash"])

@@ -89,7 +89,7 @@ struct CausalChainTests: SpaceTimeCases {
       let scene = try scene(run)
       let lines = drawn(in: scene).union(pale(in: scene))
       for remark in Caption(of: RunFacts(of: run, in: library)).callouts
-      where remark.text.plain.contains(/others( \(.*\))?, and\s/) {
+      where remark.text.plain.contains(/(others|included)( \(.*\))?, and\s/) {
         let sent = run.events.filter { $0.kind == .send && $0.node == remark.node && $0.time == remark.at }
         #expect(sent.contains { lines.contains(Int($0.message.index)) }, "\(call)")
         count += 1
@@ -123,7 +123,7 @@ struct CausalChainTests: SpaceTimeCases {
       let scene = try scene(run) { $0.orientation = .right }
       let spared = run.messages.count { $0.source != $0.target } - drawn(in: scene).count - pale(in: scene).count
       #expect(
-        words(in: scene) { $0.kind == .legendText }.contains("not drawn: the silent ends and \(spared) messages"),
+        ["end", "ends"].contains { scene.saysWhole("not drawn: the silent \($0) and \(spared) messages") },
         "\(call)")
       let last = try #require(run.events.last { $0.kind != .timer }).time
       #expect(scene.truth.axis?.contains(last.microseconds) == true, "\(call)")

@@ -14,7 +14,7 @@ struct CutLinksTests: SpaceTimeCases {
   }
 
   @Test(arguments: 0..<24 as Range<UInt64>)
-  func `the overview has the two sides of a wall that names them, and it or a map says who reaches both`(seed: UInt64)
+  func `the overview has the two sides of a wall that names them, and a map says who reaches both`(seed: UInt64)
     throws
   {
     let (run, scene) = try strip(seed, nodes: 5 + Int(seed / 2 % 5))
@@ -28,7 +28,7 @@ struct CutLinksTests: SpaceTimeCases {
     let said = words(in: scene) { $0.kind == .wallText }
     #expect(!said.isEmpty && said.allSatisfy { $0.hasPrefix("A, B are cut from C") })
     let others = run.nodeIDs.dropFirst(3).map { run.name($0) }.joined(separator: ", ")
-    #expect(words(in: scene) { $0.style == "links" }.contains(others) != said.contains { $0.hasSuffix("both sides") })
+    #expect(words(in: scene) { $0.style == "links" }.contains(others))
     expectTruth(of: scene, "seed \(seed)")
   }
 

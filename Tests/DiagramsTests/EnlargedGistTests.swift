@@ -120,7 +120,7 @@ struct EnlargedGistTests: SpaceTimeCases {
     name: String, nodes: Int, seed: UInt64
   ) throws {
     let run = try run(name, seed: seed, ["nodes": "\(nodes)"])
-    let drawn = arrows(of: .ok, in: try strip(run))
+    let drawn = drawn(in: try strip(run)).filter { run.messages[$0].messageClass == .ok }
     #expect(2 * (Set(drawn.map { run.messages[$0].source }).count + 1) > nodes)
   }
 

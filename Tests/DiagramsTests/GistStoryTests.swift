@@ -65,7 +65,8 @@ struct GistStoryTests: SpaceTimeCases {
     let scene = try scene(run("raft-failover", seed: 3_839, ["nodes": "7"]))
     // The second is the end of the run; between the votes there is none.
     let folds = words(in: scene) { $0.kind == .foldText && $0.style == nil }
-    #expect(folds == ["145 ms more with no leader, while the timers run", "47.7 ms with one heartbeat round"])
+    #expect(
+      folds == ["141 ms more with no leader, while the timers run", "heartbeat rounds go on for the last 45.8 ms"])
   }
 
   @Test(arguments: [(5, 7_685), (6, 4_363), (5, 962)] as [(Int, UInt64)])

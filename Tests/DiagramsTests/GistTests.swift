@@ -27,7 +27,8 @@ struct GistTests: SpaceTimeCases {
     let counted = words(in: scene) { $0.kind == .legendText }.filter { $0.hasPrefix("not drawn") }
       .flatMap { $0.split { !$0.isNumber } }.compactMap { Int($0) }.reduce(0, +)
     let own = run.messages.count { $0.source == $0.target }
-    #expect(counted > 0 && drawn.count + pale(in: scene).count + counted + own == run.messages.count)
+    #expect((counted > 0) == scene.saysWhole("Key messages only"))
+    #expect(drawn.count + pale(in: scene).count + counted + own == run.messages.count)
     let lead = try #require(facts.leaderships.last)
     // A first election that only sets the scene is left out whole.
     let isPrelude = facts.leaderships.count == 1 && !facts.requests.isEmpty && facts.decisions.isEmpty
@@ -48,9 +49,10 @@ struct GistTests: SpaceTimeCases {
     let scene = try scene(run) { $0.orientation = .down }
     let (axis, bands) = (try #require(scene.truth.axis), words(in: scene) { $0.style == "left out" })
     #expect(bands.first?.hasPrefix("the first \(Elapsed(microseconds: axis.lowerBound)): ") == true, "\(bands)")
-    #expect(bands.count == 2 && bands[1].hasPrefix("in the next "), "\(bands)")
+    #expect(bands.count == 2 && bands[1].contains("in the next "), "\(bands)")
     for event in run.events where [.crash, .restart].contains(event.kind) && !axis.contains(event.time.microseconds) {
-      #expect(event.kind == .restart && bands.last?.hasSuffix(": \(run.name(event.node)) is back") == true, "\(bands)")
+      #expect(
+        event.kind == .restart && bands.last?.hasPrefix("\(run.name(event.node)) is back within") == true, "\(bands)")
     }
   }
 
@@ -161,10 +163,11 @@ struct GistTests: SpaceTimeCases {
           let new = value(above: "in its place")
           #expect(facts.overwritings.contains { run.text($0.old) == old && run.text($0.new) == new })
         }
-        if let copy = value(above: "repeat, skipped") {
+        if let copy = value(above: "same request: skipped") {
           copies += 1
           #expect(copy == value(above: "takes effect"))
-          #expect(facts.commitments.count { run.text($0.value) == copy } == 1 + cells.count { $0 == "repeat, skipped" })
+          #expect(
+            facts.commitments.count { run.text($0.value) == copy } == 1 + cells.count { $0 == "same request: skipped" })
         }
       }
     }

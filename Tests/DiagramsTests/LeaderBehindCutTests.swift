@@ -28,7 +28,8 @@ struct LeaderBehindCutTests: SpaceTimeCases {
   }
 
   @Test
-  func `in random runs, who is said not to commit has a lead in which nothing commits that it takes during a fault`()
+  func
+    `in random runs, who is said not to commit has a lead in which nothing commits that it takes during a fault or beside its successor`()
     throws
   {
     var seen = 0
@@ -43,9 +44,10 @@ struct LeaderBehindCutTests: SpaceTimeCases {
       for name in powerless(in: scene) {
         seen += 1
         let isSo = facts.leaderships.filter { run.name($0.node) == name }.contains { lead in
-          facts.faults.filter { lead.stretch.holds(at: $0.from) }.contains { fault in
-            let end = facts.faults.map(\.to).filter { $0 > fault.from }.reduce(lead.stretch.to, min)
-            let own = run.events.filter { $0.node == lead.node && fault.from < $0.time && $0.time < end }
+          let successions = facts.leaderships.filter { $0.term > lead.term }.map(\.stretch.from)
+          return (facts.faults.map(\.from) + successions).filter(lead.stretch.holds).contains { start in
+            let end = facts.faults.map(\.to).filter { $0 > start }.reduce(lead.stretch.to, min)
+            let own = run.events.filter { $0.node == lead.node && start < $0.time && $0.time < end }
             let taken = own.filter { $0.kind == .append }.map { run.entries[$0.entry].index }
             return !own.contains { $0.kind == .commit && taken.contains(run.entries[$0.entry].index) }
           }

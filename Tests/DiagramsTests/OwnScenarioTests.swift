@@ -168,10 +168,13 @@ struct OwnScenarioTests: SpaceTimeCases {
   @Test(arguments: ["paxos-basic", "caspaxos-collision"])
   func `of two heads that lie on each other, one has a rim of paper`(name: String) throws {
     var piles = 0
-    for (_, scene, call) in try pictures(of: name, seeds: 3) {
+    for (run, scene, call) in try pictures(of: name, seeds: 3) {
+      let acknowledgements = Set(run.messages.indices.filter { run.messages[$0].messageClass == .ok })
       let above = overview(of: scene).items.count == scene.items.count ? [] : overview(of: scene).items
-      let heads = scene.items.filter { $0.tag.kind == .arrowHead && $0.tag.style == "ok" && !above.contains($0) }
-        .compactMap { $0.shape.path?.bounds?.center }
+      let heads = scene.items.filter {
+        $0.tag.kind == .arrowHead && acknowledgements.contains($0.tag.message ?? -1) && !above.contains($0)
+      }
+      .compactMap { $0.shape.path?.bounds?.center }
       let rims = boxes(in: scene) { $0.style == "casing" }
       for (place, head) in heads.enumerated() where heads[..<place].contains(where: { ($0 - head).length < 3 }) {
         piles += 1

@@ -72,8 +72,11 @@ struct RemarksAndSignsTests: SpaceTimeCases {
   func `the phases of PBFT and the majority of a general are counted`(seed: UInt64) throws {
     let phases = remarks(on: try run("pbft", seed: seed, ["nodes": "7"]))
     // With f = 2 it takes four prepares and five commits; a node's own count, but the primary sends no prepare.
-    #expect(phases.contains { $0.contains("has “prepare” from \($0.first == "A" ? "four" : "three") others") })
-    #expect(phases.contains { $0.hasSuffix("has “commit” from four others (five of seven, with its own).") })
+    #expect(
+      phases.contains {
+        $0.contains("has “prepare” from \($0.first == "A" ? "four others" : "four of seven, itself included")")
+      })
+    #expect(phases.contains { $0.hasSuffix("has “commit” from five of seven, itself included.") })
     let tally = remarks(on: try run("generals-four", seed: seed, ["nodes": "7"]))
     #expect(tally.contains { $0.hasSuffix("has heard from six others: five say attack, one retreat.") })
   }

@@ -37,18 +37,19 @@ struct SparedMessageTests: SpaceTimeCases {
   @Test func `the pale votes of a story come after the victory, and then every vote has a line`() throws {
     var seen = 0
     for (run, scene, call) in try pictures(of: "raft-failover", seeds: 6)
-    where runsDown(scene) && !pale(in: scene).isEmpty {
+    where runsDown(scene) && pale(in: scene).contains(where: { run.messages[$0].messageClass == .yes }) {
       let lead = try #require(RunFacts(of: run, in: library).leaderships.last)
       let votes = run.events.filter {
         $0.kind == .receive && $0.node == lead.node && run.message($0.message).messageClass == .yes
           && run.message($0.message).term == lead.term
+          && words(in: scene) { $0.kind == .laneName }.contains(run.name(run.message($0.message).source))
       }
       for vote in votes {
         let lines = vote.time <= lead.stretch.from ? drawn(in: scene) : drawn(in: scene).union(pale(in: scene))
         #expect(lines.contains(Int(vote.message.index)), "\(call)")
       }
       #expect(
-        scene.saysWhole("not needed for the majority") || scene.items.contains { $0.tag.style == "late vote" },
+        scene.saysWhole("not needed for the quorum") || scene.items.contains { $0.tag.style == "late vote" },
         "\(call)")
       seen += 1
     }

@@ -42,7 +42,9 @@ struct StripLessonTests: SpaceTimeCases {
     var pages = 0
     for seed in 0..<16 as Range<UInt64> {
       let strip = try strip(name, seed)
-      guard strip.scene.saysWhole("on in the second plot") else { continue }
+      guard ["on in the second plot", "The ballot that decides"].contains(where: strip.scene.saysWhole) else {
+        continue
+      }
       pages += 1
       let winner = try #require(strip.facts.leaderships.last).node
       let votes = strip.receipts.map { strip.run.message($0.message) }.filter {

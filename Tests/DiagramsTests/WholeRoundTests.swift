@@ -61,6 +61,45 @@ struct WholeRoundTests: SpaceTimeCases {
     #expect(ends > 10 && bare.count * 10 <= ends, "\(bare)")
   }
 
+  @Test(arguments: ["raft-election", "raft-minority-partition"])
+  func `of messages that arrive together, only the one that does is said to depose`(name: String) throws {
+    for seed in 0..<10 as Range<UInt64> {
+      let run = try run(name, seed: seed, ["nodes": "\(5 + seed % 3)", "latency": "10ms"])
+      let scene = try scene(run)
+      guard scene.saysWhole("deposes the leader") else { continue }
+      let causes = RunFacts(of: run, in: library).leaderships.compactMap { lead -> Int? in
+        if case .steppedDown(_, let message?) = lead.ending { Int(message.index) } else { nil }
+      }
+      #expect(pale(in: scene).isSubset(of: causes), "seed \(seed)")
+    }
+  }
+
+  @Test(arguments: 0..<10 as Range<UInt64>)
+  func `copies of two ballots are not told as a majority`(seed: UInt64) throws {
+    let text = """
+      protocol: multi-paxos
+      nodes: [A, B, C, D, E, F, G]
+      duration: 1100ms
+      network:
+        latency: 9ms..11ms
+        rules:
+          - drop every heartbeat from A to C sent 150ms..800ms
+          - deliver every prepare from C after 30ms
+          - deliver every prepare from C to B after 20ms
+          - deliver every accept from A after 400ms
+          - deliver every accept from A to B after 10ms
+          - deliver every accept from C after 45ms
+          - deliver every accept from C to D after 25ms
+      settings: {firstTimeouts: {A: 100ms}}
+      events:
+        - {when: C becomes candidate, after: 1ms, propose: x1, to: A}
+        - {when: C becomes candidate, after: 3ms, crash: A}
+        - {at: 700ms, crash: C}
+      """
+    let remarks = Caption(of: RunFacts(of: try run(written: text, seed: seed), in: library)).callouts.map(\.text.plain)
+    #expect(remarks.contains { $0.contains("finishes x1") } && !remarks.contains { $0.contains("majority now holds") })
+  }
+
   @Test func `every vote that finds the manager down is seen to be lost, and the wait begins at the last`() throws {
     for (run, scene, call) in try pictures(of: "two-phase-commit-blocked") {
       let facts = RunFacts(of: run, in: library)

@@ -110,7 +110,7 @@ import Timelines
     let story = Told(teller.timeline()).story
     #expect(
       story.contains(
-        "10 ms: **x=1 and two more commands reach no majority:** only A appends them, and they are not committed by the end."
+        "10 ms: **x=1 and two more commands reach no majority:** only A appends them, and they are never committed."
       ))
     // The third is given up with the others, though nothing takes its place.
     #expect(story.contains("90 ms: **x=1 and two more commands are overwritten** on A."))
@@ -145,7 +145,7 @@ import Timelines
     #expect(found.headline == "x=2, never committed, is overwritten by x=3")
     #expect(
       found.story.contains(
-        "120 ms: **x=2 reaches no majority:** only A appends it, and it is not committed by the end."))
+        "120 ms: **x=2 reaches no majority:** only A appends it, and it is never committed."))
     #expect(found.story.last == "436 ms: **x=2 is overwritten** by x=3 on A.")
     let later = Told(CommandStories.overwrittenEntry(after: 20))
     #expect(later.story.last == "456 ms: **x=2 is overwritten** by x=3 on A, 56 ms after the heal.")

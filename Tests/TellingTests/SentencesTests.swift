@@ -57,7 +57,7 @@ import Timelines
         "300 ms: **The cut.** A, leader of t1, reaches only B, two of five: no majority.",
         "300 ms: **No write can commit for 223 ms** after the network is cut.",
         "500 ms: C times out, enters **t2** and asks the others.",
-        "523 ms: E’s yes gives C three of five. **C leads t2**, after 223 ms without writes.",
+        "523 ms: With E’s yes, C has three of five, counting itself. **C leads t2**, after 223 ms without writes.",
         "523 ms: **Two leaders for 399 ms:** A still in t1, C in t2.",
         "922 ms: **A steps down** 22 ms after the heal: C’s heartbeat of t2 reaches it.",
       ])

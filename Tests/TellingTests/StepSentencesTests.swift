@@ -25,7 +25,7 @@ struct StepSentencesTests {
   @Test func `among many nodes the first command is told with its majority`() throws {
     #expect(
       try remarks("raft-replication", nodes: 7).contains(
-        "A is asked for x=1. To commit it, four of seven need to hold it."))
+        "The client sends x=1 to A. To commit it, four of seven need to hold it."))
     #expect(try !remarks("raft-replication", nodes: 3).contains { $0.contains("need to hold") })
   }
 
@@ -43,6 +43,6 @@ struct StepSentencesTests {
 
   @Test func `a node called I does not speak of itself`() throws {
     #expect(
-      try remarks("two-phase-commit", nodes: 9).contains("Nobody has refused, so node I decides “commit” for all."))
+      try remarks("two-phase-commit", nodes: 9).contains("All have voted yes, so node I decides “commit”."))
   }
 }

@@ -40,7 +40,7 @@ import Timelines
     let found = Told(timeline)
     #expect(
       found.callouts.dropFirst().map(\.text.plain) == [
-        "Now both are prepared: each waits for TM’s word.", "Nobody has refused, so TM decides “commit” for all.",
+        "Now both are prepared: each waits for the decision.", "All have voted yes, so TM decides “commit”.",
         "Every node has decided “commit”, 22 ms after A was prepared.",
       ])
     #expect(found.callouts.map(\.at.microseconds) == [10_000, 15_000, 30_000, 32_000])

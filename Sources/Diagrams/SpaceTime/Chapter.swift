@@ -58,7 +58,7 @@ struct Chapter {
     let (era, begun) = (story.dialect.words[.era], story.facts.elections.count { $0.start <= opening.window.to })
     let between = place > begun ? ", after \(Wording.word(place)) that \(place == 1 ? "fails" : "fail")" : ""
     return [
-      Chapter(passage: opening, title: "The first \(era.many)", circumstance: ", with one acceptor for all"),
+      Chapter(passage: opening, title: "The first \(era.many)", circumstance: ", with only one of the acceptors"),
       Chapter(passage: last, title: "The \(era.one) that \(story.dialect.words[.decide].one)", circumstance: between),
     ]
   }

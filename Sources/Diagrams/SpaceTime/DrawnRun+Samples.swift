@@ -26,15 +26,30 @@ extension DrawnRun {
     }
     guard lines.count <= CausalChains.crowd, chains.witness(of: lines) == witness, steps.allSatisfy(ends.contains)
     else { return nil }
-    let last = (lines.map(\.end) + told.map(\.at) + drawnInstants.filter { $0 < to }).reduce(from, max)
+    // The first line of what it is said to send arrives in the picture.
+    let sent = steps.filter { $0.node == witness }.compactMap { chains.causality.sent[$0]?.map(\.end).min() }
+    let last = (lines.map(\.end) + sent + told.map(\.at) + drawnInstants.filter { $0 < to }).reduce(from, max)
     var story = part(from: from, to: min(last + Elapsed(microseconds: typicalLatency.microseconds / 4), to))
     (story.showsChains, story.chosen, story.witness) = (true, lines, witness)
     return story
   }
 
+  /// The ``wholeBroadcast``, and one line of each broadcast that a remark has its ``witness`` send and that has none: that which crosses the fewest.
+  func toldOfWitness(on lanes: [NodeID]) -> [Arrow] {
+    guard let witness, let lines = chosen else { return [] }
+    let knots = Knots(on: lanes, of: self)
+    func cost(_ arrow: Arrow) -> (Int, Int) { (knots.count(of: [arrow], beside: lines), abs(lanes.way(of: arrow))) }
+    let steps = Set(told.filter { $0.node == witness }.map(\.at)).subtracting(
+      lines.filter { $0.source == witness }.map(\.start))
+    return wholeBroadcast
+      + steps.sorted().compactMap { at in
+        messages(leaving: NodeStep(node: witness, at: at)).filter { $0.end <= to }.min { cost($0) < cost($1) }
+      }
+  }
+
   /// That all tell all, one whole broadcast shows: the other lines of the first one of which a remark tells and a ``witness`` hears. None among
   /// more than seven nodes, where they would hide what that counts, or if one would not arrive in the picture.
-  var toldOfWitness: [Arrow] {
+  private var wholeBroadcast: [Arrow] {
     guard let witness, let lines = chosen, nodes.count <= SpaceTimeFigure.mostStoryLanes else { return [] }
     let heard = lines.filter { line in
       line.target == witness && lines.count { $0.departure == line.departure } == 1

@@ -57,10 +57,13 @@ extension Panel {
   /// Whether its pale lines only complete what key messages begin. Words may then stand on them, if need be.
   var hasFaintBackdrop: Bool { story.isDistilled }
 
-  /// What words keep off: the heads of pale lines and stubs, or the crosses of faint lines.
+  /// What words keep off: the heads of pale lines and stubs, with less air where they are faint, and their crosses.
   var signsOfBackdrop: [Rect] {
     guard hasFaintBackdrop else { return (backdrop.map(\.visible) + stubs.map(\.line)).map(\.head) }
-    return backdrop.compactMap(\.cross).map { Rect(center: $0.at, width: 9, height: 9) }
+    return backdrop.compactMap { line in
+      let tip = line.visible.end.toward(line.visible.start, by: min(3 / max(line.visible.length, 1), 1))
+      return (line.cross?.at ?? (line.reachesTarget ? tip : nil)).map { Rect(center: $0, width: 8, height: 8) }
+    }
   }
 
   /// Shades the lane from whose place key messages are seen, from before its name on.
@@ -133,7 +136,7 @@ extension Canvas {
 }
 
 extension Legend {
-  /// "other “ready”"; in a gist "not needed for the majority", and "sent to a node that is down".
+  /// "other “ready”"; in a gist "not needed for the quorum", and "sent to a node that is down".
   static func backdropEntries(_ panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
     guard let panel = panels.first(where: { !$0.backdrop.isEmpty }) else { return [] }
     let (theme, lines) = (canvas.theme, panels.flatMap(\.backdrop))
@@ -160,14 +163,14 @@ extension Legend {
   }
 
   private static func words(ofPale arrows: [Arrow], in story: DrawnRun) -> String {
-    if story.witness != nil { return "rest of a broadcast" }
+    if story.witness != nil { return "other line of a broadcast" }
     guard story.showsGist else {
       return "other \(arrows.allSatisfy { $0.type == arrows[0].type } ? "“\(arrows[0].kindWord)”" : "message")"
     }
-    if arrows.allSatisfy(story.deposes) { return "deposes the \(story.dialect.word(.leader))" }
-    if arrows.contains(where: story.deposes) { return "other message" }
+    if arrows.allSatisfy(story.isCauseOfStepDown) { return "deposes the \(story.dialect.word(.leader))" }
+    if arrows.contains(where: story.isCauseOfStepDown) { return "other message" }
     let answers = Set(arrows.filter(\.isAnswer).map(\.departure))
-    if arrows.allSatisfy({ $0.isAnswer || answers.contains($0.arrival) }) { return "not needed for the majority" }
+    if arrows.allSatisfy({ $0.isAnswer || answers.contains($0.arrival) }) { return "not needed for the quorum" }
     return answers.isEmpty ? "rest of a broadcast" : "rest of a broadcast, or a late answer"
   }
 }

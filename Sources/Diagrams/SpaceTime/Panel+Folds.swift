@@ -38,7 +38,8 @@ extension Panel {
     let length = (fold.to - fold.from).description
     // The windows reach a little into the pause, and a reader will hold this number against the axis.
     let hidden = axes.time.hidden(fold)
-    let leftOut = ["\(hidden.to - hidden.from) left out", "\(hidden.to - hidden.from)"]
+    let skipped = (hidden.to - hidden.from).description
+    let leftOut = ["\(skipped) left out", skipped]
     let commands = story.commands { story.isInLull($0) && fold.from < $0 && $0 < fold.to }
     if commands > 0 { return ["\(Wording.count(commands, "command")) committed in \(length)"] + leftOut }
     let rounds = arrows.filter { $0.messageClass == .append && $0.start >= fold.from }
@@ -59,7 +60,7 @@ extension Panel {
       let isHidden = rounds.allSatisfy { hidden.from <= $0.start && $0.start <= hidden.to }
       let counted =
         count == 1
-        ? "\(isHidden ? leftOut[1] : length) with one \(kind)round"
+        ? "\(isHidden ? skipped : length) with one \(kind)round"
         : "\(count.formattedWithSeparators) \(kind)rounds\(whose) in \(length)"
       // "2 rounds" alone would be a riddle, and single messages among equals are no rounds.
       let areRounds = story.facts.hasRoles || count < rounds.count
@@ -69,23 +70,23 @@ extension Panel {
     let asksForLeader = story.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false
     if isVacant, asksForLeader {
       // It must not be taken for the whole of that time, which a headline tells.
-      let words = "\(leftOut[1]) more with no \(story.dialect.word(.leader))"
+      let words = "\(skipped) more with no \(story.dialect.word(.leader))"
       let isTimed = axes.lanes.contains { node in
         story.nodeEvents[node]?.contains { $0.kind == .timer && $0.time == fold.to } ?? false
       }
-      return (isTimed ? [words + ", while the timers run"] : []) + [words, leftOut[1]]
+      return (isTimed ? [words + ", while the timers run"] : []) + [words, skipped]
     }
     return story.showsChains ? leftOut : ["\(length) without a change", length]
   }
 
-  /// "heartbeats go on for the last 227 ms", where a run ends in the fold, and its last leader sends nothing else in it.
+  /// "heartbeat rounds go on for the last 227 ms", where a run ends in the fold, and its last leader sends nothing but empty rounds in it.
   private func words(ofRoutineEnd fold: TimeMap.Fold, _ rounds: [Arrow]) -> String? {
-    let (heartbeat, lead) = (story.dialect.words[.heartbeat], story.facts.leaderships.last)
-    guard fold.to == story.timeline.header.end, let lead, lead.stretch.isOpen, lead.stretch.from <= fold.from,
-      rounds.allSatisfy({ $0.kindWord == heartbeat.one && $0.source == lead.node }),
+    guard fold.to == story.timeline.header.end, let lead = story.facts.leaderships.last, lead.stretch.isOpen,
+      lead.stretch.from <= fold.from,
+      rounds.allSatisfy({ $0.kindWord == rounds[0].kindWord && $0.detail.isEmpty && $0.source == lead.node }),
       !story.facts.outages.contains(where: { $0.node == lead.node && fold.from < $0.stretch.to })
     else { return nil }
-    return "\(heartbeat.many) go on for the last \(fold.to - axes.time.hidden(fold).from)"
+    return "\(rounds[0].kindWord) rounds go on for the last \(fold.to - axes.time.hidden(fold).from)"
   }
 
   /// Folds reach over all lanes; down they begin at the axis.

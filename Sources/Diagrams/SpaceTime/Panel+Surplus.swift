@@ -11,41 +11,50 @@ extension Panel {
   /// With more, and their answers, the majority of a round could no longer be counted: "to all" then stands for them.
   private static let mostPaleRequests = 2
 
-  /// What a gist with words spares of the broadcasts that it draws and of the ends of leads, in order of sending. Of one broadcast all or
-  /// nothing, by whether it keeps off the lines of other nodes. A duel is busy enough without. O(lines² + messages).
+  /// What a gist with words spares of the broadcasts that it draws and of the ends of leads, in order of sending. A duel is busy enough
+  /// without. O(lines² + messages).
   func surplus() -> [Arrow] {
     guard stressesAcknowledgements, style.abdication == nil, story.facts.membershipChanges.isEmpty, !story.isDuel,
       arrows.count <= Self.mostLinesBesideSurplus
     else { return [] }
-    let drawn = arrows.map(\.arrow).inOrderOfSending
-    let (known, knots) = (Set(drawn.map(\.message)), Knots(on: axes.lanes, of: story))
+    let (drawn, knots) = (arrows.map(\.arrow).inOrderOfSending, Knots(on: axes.lanes, of: story))
     let broadcasts = Dictionary(grouping: drawn.filter { [.ask, .append].contains($0.messageClass) }, by: \.departure)
-    let spared = broadcasts.values.flatMap { lines -> [Arrow] in
-      let rest = rest(ofBroadcast: lines[0], beside: drawn).filter { !known.contains($0.message) && hasRoom(for: $0) }
-      let others = drawn.filter { $0.source != lines[0].source && $0.target != lines[0].source }
-      return rest.reduce(0) { $0 + knots.count(of: [$1], beside: others) } <= rest.count ? rest : []
+    // Of one broadcast all or nothing, by whether it keeps off the lines of other nodes.
+    let rounds = broadcasts.flatMap { step, lines -> [Arrow] in
+      let pale = rest(ofBroadcast: lines[0], beside: drawn).filter(mayBePale)
+      let others = drawn.filter { $0.source != step.node && $0.target != step.node }
+      return pale.reduce(0) { $0 + knots.count(of: [$1], beside: others) } <= pale.count ? pale : []
     }
-    let deposing = story.arrows.filter {
-      $0.fate == .received && !known.contains($0.message) && $0.end <= story.to && story.deposes($0) && hasRoom(for: $0)
-    }
-    let unheard = story.unheardConsents(to: drawn, withEntries: axes.orientation == .down).filter(hasRoom)
-    // A candidate cannot know who is down, and asks that node too.
-    let futile = broadcasts.keys.flatMap(story.messages(leaving:)).filter {
-      $0.messageClass == .ask && $0.fate == .lost(.down) && !known.contains($0.message) && hasRoom(for: $0)
-        && knots.count(of: [$0], beside: drawn) == 0 && !knots.merges($0, with: drawn)
-    }
-    let isClear = futile.count == 1 && axes.orientation == .down && !drawn.contains(where: \.isLost)
-    return Array(Set(spared + deposing + unheard + (isClear ? futile : []))).inOrderOfSending
+    let deposing = story.arrows.filter { $0.end <= story.to && story.isCauseOfStepDown($0) }
+    let unheard = story.unheardConsents(to: drawn, withEntries: axes.orientation == .down)
+    let futile = requestToFallen(of: Array(broadcasts.keys), beside: drawn, knots)
+    return Array(Set(rounds + (deposing + unheard).filter(mayBePale) + futile)).inOrderOfSending
   }
 
-  /// Where its majority is drawn, the requests that are granted too late, with their answers; else the lines of an entry.
+  /// A candidate cannot know who is down, and asks that node too. In a story without losses, where that is one line and crosses nothing.
+  private func requestToFallen(of steps: [NodeStep], beside drawn: [Arrow], _ knots: Knots) -> [Arrow] {
+    guard axes.orientation == .down, !drawn.contains(where: \.isLost) else { return [] }
+    let requests = steps.flatMap(story.messages(leaving:)).filter {
+      $0.messageClass == .ask && $0.fate == .lost(.down) && mayBePale($0)
+        && knots.count(of: [$0], beside: drawn) == 0 && !knots.merges($0, with: drawn)
+    }
+    return requests.count == 1 ? requests : []
+  }
+
+  /// Where its majority is drawn, the requests that are granted too late, with their answers; else the lines of a leader's first round, or those that bring cells.
   private func rest(ofBroadcast line: Arrow, beside drawn: [Arrow]) -> [Arrow] {
     let requests = story.messages(leaving: line.departure).filter {
       ($0.type, $0.detail, $0.fate) == (line.type, line.detail, .received) && lanes[$0.target] != nil
     }
     let consents = requests.compactMap(story.consent)
     guard let last = consents.first(where: { drawn.contains($0) && completesQuorum($0) }) else {
-      return line.isLaden ? requests : []
+      if story.isGreeting(line), line.detail.isEmpty {
+        return requests.count { !drawn.contains($0) } > Self.mostPaleRequests ? [] : requests
+      }
+      return requests.filter { request in
+        let place = axes.time.position(request.end)
+        return pills.contains { $0.isEntry && $0.node == request.target && abs($0.changes[0] - place) < 0.01 }
+      }
     }
     // Who has got an entry twice may be counted by its other answer.
     let counted = drawn.filter {
@@ -58,10 +67,11 @@ extension Panel {
     return asked.count { !drawn.contains($0) } > Self.mostPaleRequests ? [] : asked + late
   }
 
-  /// Whether it runs between two lanes, leaves where time is to scale, and has arrived before the end of the next tear.
-  private func hasRoom(for arrow: Arrow) -> Bool {
+  /// Whether it has no line yet, runs between two lanes, leaves where time is to scale, and has arrived before the end of the next tear.
+  private func mayBePale(_ arrow: Arrow) -> Bool {
     let windows = axes.time.windows
     guard lanes[arrow.source] != nil, lanes[arrow.target] != nil, arrow.wait == .zero, !arrow.isDuplicate,
+      !arrows.contains(where: { $0.arrow.message == arrow.message }),
       let index = windows.firstIndex(where: { $0.from <= arrow.start && arrow.start < $0.to })
     else { return false }
     return index == windows.count - 1 || arrow.end < windows[index + 1].from
@@ -78,6 +88,14 @@ extension DrawnRun {
   func messages(leaving step: NodeStep) -> [Arrow] {
     arrows[arrows.partitioningIndex { $0.start >= step.at }...].prefix { $0.start == step.at }.filter {
       $0.source == step.node
+    }
+  }
+
+  /// Whether the run names it as the message on which a leader steps down; another one may arrive in the same instant.
+  func isCauseOfStepDown(_ arrow: Arrow) -> Bool {
+    facts.leaderships.contains { lead in
+      guard case .steppedDown(_, let message?) = lead.ending else { return false }
+      return Int(message.index) == arrow.message && lead.stretch.to == arrow.end
     }
   }
 

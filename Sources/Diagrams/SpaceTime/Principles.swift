@@ -32,10 +32,10 @@ extension Page {
 }
 
 extension Callout {
-  /// Goes on with the words of a later remark, and keeps the principle of the weightier one.
+  /// Goes on with the words of a later remark, and with its principle if it has one: that is read as of the last sentence.
   mutating func append(_ other: Callout) {
     text = text + " " + other.text
-    if principle == nil || other.principle != nil && other.weight > weight { principle = other.principle }
+    principle = other.principle ?? principle
     weight = Swift.max(weight, other.weight)
   }
 }

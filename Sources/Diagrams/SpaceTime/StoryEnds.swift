@@ -28,7 +28,8 @@ struct StoryEnds {
       before = commands.flatMap { ["\(opening); \($0) committed", "\(length): \($0) committed"] } + [opening, length]
     }
     if story.to < whole.to {
-      let (length, count) = ("in the next \(whole.to - story.to)", whole.arrows.count { $0.start > story.to })
+      let rest = "the next \(whole.to - story.to)"
+      let (length, count) = ("in \(rest)", whole.arrows.count { $0.start > story.to })
       // Some may still arrive.
       let messages =
         count == 0
@@ -42,7 +43,8 @@ struct StoryEnds {
       let lists = all.indices.reversed().map { last in
         all[...last].joined(separator: ", ") + (last == all.count - 1 ? "" : ", and more")
       }
-      after = lists.map { all.count == 1 && asked == 0 ? "\($0) \(length)" : "\(length): \($0)" } + [counted, length]
+      after =
+        lists.map { all.count == 1 && asked == 0 ? "\($0) within \(rest)" : "\(length): \($0)" } + [counted, length]
     }
   }
 

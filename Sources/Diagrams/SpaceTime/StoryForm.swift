@@ -142,13 +142,15 @@ struct StoryForm {
   // MARK: Layout
 
   /// Nil where the flaws of its lines alone cost the `budget`: most of the work is in placing the words.
-  private func scene(_ canvas: Canvas, budget: Double = .infinity) -> (Scene, [Panel])? {
-    var canvas = canvas
+  ///
+  /// - Parameter isComplete: whether pale lines are known to make up for all that is spared.
+  private func scene(_ blank: Canvas, budget: Double = .infinity, isComplete: Bool = false) -> (Scene, [Panel])? {
+    var canvas = blank
     let page = Page(options)
     let drawn = Set(plan.columns.flatMap(\.arrows).map(\.message))
     let spared = story.showsKeyMessages ? whole.arrows.filter { !drawn.contains($0.message) } : []
     let way =
-      (spared.isEmpty ? "" : story.reading(from: story.witness))
+      (spared.isEmpty || isComplete ? "" : story.reading(from: story.witness))
       + (plan.columns.count > 1 ? "Time runs down, and on in the second column." : "Time runs down.")
     let subtitle = SpaceTimeFigure.subtitle(story, options, direction: way)
     let top = page.drawHeader(SpaceTimeFigure.headline(story, options), subtitle, on: &canvas)
@@ -159,13 +161,16 @@ struct StoryForm {
       panels.append(panel)
       bottom = max(bottom, end)
     }
+    let pale = Set(panels.flatMap(\.backdrop).map(\.arrow.message))
+    let undrawn = spared.filter { !pale.contains($0.message) }
+    // Its subtitle has said that some are left out.
+    if undrawn.isEmpty, !spared.isEmpty, !isComplete { return self.scene(blank, budget: budget, isComplete: true) }
     bottom = LogExcerpt(of: story, width: options.width)?.draw(from: bottom + 18, page, on: &canvas) ?? bottom
     if !plan.grid.hasMargin, !callouts.isEmpty {
       bottom = page.drawRemarks(callouts, of: story, from: bottom + 26, on: &canvas)
     }
-    let pale = Set(panels.flatMap(\.backdrop).map(\.arrow.message))
     let leftOut = Legend.entry(
-      counting: spared.filter { !pale.contains($0.message) }, of: story.facts,
+      counting: undrawn, of: story.facts,
       besides: story.chosen == nil || story.isDistilled ? [] : leftOut(besideChainIn: panels), opening: "not drawn")
     let bundle = [listeners?.legend(in: story, on: canvas)].compactMap(\.self)
     let backlog = story.showsKeyMessages ? 0 : story.repliesToBacklog.count { !drawn.contains($0.message) }
@@ -235,7 +240,7 @@ struct StoryForm {
       labelsWithTerm: story.passesNumbersOn, quotesNotes: !grid.hasMargin)
     style.witness = story.witness
     style.setsOffCrashes = story.hasCrossesLikeCrashes(among: plan.columns.flatMap(\.arrows))
-    style.backdrop = story.toldOfWitness
+    style.backdrop = story.toldOfWitness(on: order)
     let lastLane = even.positions.last ?? firstLane
     let margin = story.stamps == nil ? 34 : Metrics.downNotesGap - 2
     let area = Rect(minX: Metrics.downAxis + left + 2, minY: start - 8, maxX: lastLane + margin, maxY: time.end + 6)

@@ -114,7 +114,10 @@ extension Story {
   /// That a majority has a command of a leader that falls before anybody stands: this is why it outlives that leader.
   private func remark(onStorageOf inherited: InheritedCommand) -> Draft? {
     let (request, commitment) = (inherited.command.request, inherited.command.commitment)
-    guard needsExplaining, countsAnswers, let next = facts.elections.first(where: { $0.start > request.at })?.start,
+    // Copies of different terms do not make one majority.
+    let lead = facts.leaderships.first { $0.node == request.attempts[0].node && $0.stretch.holds(at: request.at) }
+    guard needsExplaining, countsAnswers, let lead,
+      let next = facts.elections.filter({ $0.term > lead.term }).map(\.start).min(),
       let held = facts.held(request.text, at: commitment.index, by: majority.size, until: min(next, commitment.at)),
       held.at >= facts.begin, held.at < commitment.at
     else { return nil }

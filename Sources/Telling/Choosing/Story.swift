@@ -56,7 +56,9 @@ struct Story {
     // Two cuts that heal at once end in one story.
     var told: Set<Prose> = []
     var kept: [(offset: Int, element: Draft)] = []
-    for draft in ranked where kept.count < Self.remarkCount {
+    // That a majority holds a command belongs to the fall of its leader, and takes no other's place.
+    let most = Self.remarkCount + all.count { $0.sentence is StoredByMajority }
+    for draft in ranked where kept.count < most {
       if told.insert(draft.element.sentence.told(in: words)).inserted { kept.append(draft) }
     }
     return inOrderOfEvents(withRest(kept.sorted { $0.offset < $1.offset }.map(\.element) + noteRemarks()))

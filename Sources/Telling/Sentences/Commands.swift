@@ -157,6 +157,7 @@ struct OnMajority: Remark {
 /// "A majority now holds x1, and it is not committed." It has no count: a picture may lack some of those lanes.
 struct StoredByMajority: Remark {
   let entry: HeldByMajority
+  /// Claimed with it, since its holders are said to be that many.
   let majority: Majority
 
   func told(in words: Wording) -> Prose {
@@ -200,7 +201,7 @@ struct ReachesNoMajority: Remark {
   let entries: [UncommittedEntry]
   /// Whether a majority is what it takes; otherwise that is called a quorum.
   let isMajority: Bool
-  /// The overwritings after which no log holds them any more; none where one of them is still held.
+  /// What "never" rests on: the overwritings after which no log holds them any more; none where one of them is still held.
   var ends: [Overwriting] = []
 
   func told(in words: Wording) -> Prose {

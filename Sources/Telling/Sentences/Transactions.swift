@@ -36,7 +36,7 @@ struct ManagerDecides: Remark {
 
   func told(in words: Wording) -> Prose {
     say(
-      "All have voted yes, so ", "\(words.name(transaction.manager)) \(words.decide.one)",
+      "All have \(words.cast.done) \(words.answer.one), so ", "\(words.name(transaction.manager)) \(words.decide.one)",
       " “\(words.text(decision.what, limit: 24))”.")
   }
 }
