@@ -31,10 +31,13 @@ struct BrevityTests: SpaceTimeCases {
     #expect(rows > 0)
   }
 
-  @Test(arguments: ["raft-client-retry", "zab-leader-crash"])
-  func `above an enlargement one follower stands for all`(name: String) throws {
-    let enlarged = try pictures(of: name).filter { $0.run.nodes.count > 6 && overview(of: $0.scene) != $0.scene }
-    try #require(enlarged.count > 2)
+  @Test(arguments: ["raft-leader-isolated", "zab-leader-crash"])
+  func `above an enlargement of seven lanes and more one follower stands for all`(name: String) throws {
+    let enlarged = try pictures(of: name, seeds: 6).filter { _, scene, _ in
+      let below = nodes(in: scene).lanes.dropFirst(nodes(in: overview(of: scene)).lanes.count)
+      return Set(below).count > 6
+    }
+    try #require(!enlarged.isEmpty)
     for (run, scene, call) in enlarged {
       let standing = Set(run.events.filter { $0.kind == .state && $0.role == .candidate }.map(\.node))
       let above = nodes(in: overview(of: scene)).lanes

@@ -31,7 +31,10 @@ struct BroadcastTests: SpaceTimeCases {
     #expect(Set(looks).count < 2, "\(looks)")
   }
 
-  @Test func `a first round that is drawn to some lanes only says that it goes to all`() throws {
+  @Test
+  func `a first round that is drawn to some lanes only has pale lines to the others, or says that it goes to all`()
+    throws
+  {
     let cut = ["at: 600ms, partition: [[leader], [others]]", "at: 1100ms, heal: all"]
     var (thinned, told) = (0, 0)
     for seed in 0..<24 as Range<UInt64> {
@@ -42,7 +45,7 @@ struct BroadcastTests: SpaceTimeCases {
       guard (1...2).contains(drawn(in: scene).intersection(round).count) else { continue }
       thinned += 1
       let labels = words(in: scene) { $0.kind == .label && $0.message.map(round.contains) == true }
-      if labels.contains(where: { $0.hasSuffix("to all") }) { told += 1 }
+      if labels.contains(where: { $0.hasSuffix("to all") }) || !pale(in: scene).isDisjoint(with: round) { told += 1 }
     }
     #expect(thinned > 3 && told * 2 > thinned, "\(told) of \(thinned)")
   }

@@ -29,7 +29,7 @@ struct LeaderBehindCutTests: SpaceTimeCases {
 
   @Test
   func
-    `in random runs, who is said not to commit has a lead in which nothing commits that it takes during a fault or beside its successor`()
+    `in random runs, who is said not to commit has a lead in which nothing commits that it takes during a fault or a higher term`()
     throws
   {
     var seen = 0
@@ -44,8 +44,8 @@ struct LeaderBehindCutTests: SpaceTimeCases {
       for name in powerless(in: scene) {
         seen += 1
         let isSo = facts.leaderships.filter { run.name($0.node) == name }.contains { lead in
-          let successions = facts.leaderships.filter { $0.term > lead.term }.map(\.stretch.from)
-          return (facts.faults.map(\.from) + successions).filter(lead.stretch.holds).contains { start in
+          let desertions = run.events.filter { $0.kind == .state && $0.term > lead.term }.map(\.time)
+          return (facts.faults.map(\.from) + desertions).filter(lead.stretch.holds).contains { start in
             let end = facts.faults.map(\.to).filter { $0 > start }.reduce(lead.stretch.to, min)
             let own = run.events.filter { $0.node == lead.node && start < $0.time && $0.time < end }
             let taken = own.filter { $0.kind == .append }.map { run.entries[$0.entry].index }

@@ -34,31 +34,16 @@ extension DrawnRun {
     return story
   }
 
-  /// The ``wholeBroadcast``, and one line of each broadcast that a remark has its ``witness`` send and that has none: that which crosses the fewest.
+  /// One line of each broadcast that a remark has its ``witness`` send and that has none: that which crosses the fewest.
   func toldOfWitness(on lanes: [NodeID]) -> [Arrow] {
     guard let witness, let lines = chosen else { return [] }
     let knots = Knots(on: lanes, of: self)
     func cost(_ arrow: Arrow) -> (Int, Int) { (knots.count(of: [arrow], beside: lines), abs(lanes.way(of: arrow))) }
     let steps = Set(told.filter { $0.node == witness }.map(\.at)).subtracting(
       lines.filter { $0.source == witness }.map(\.start))
-    return wholeBroadcast
-      + steps.sorted().compactMap { at in
-        messages(leaving: NodeStep(node: witness, at: at)).filter { $0.end <= to }.min { cost($0) < cost($1) }
-      }
-  }
-
-  /// That all tell all, one whole broadcast shows: the other lines of the first one of which a remark tells and a ``witness`` hears. None among
-  /// more than seven nodes, where they would hide what that counts, or if one would not arrive in the picture.
-  private var wholeBroadcast: [Arrow] {
-    guard let witness, let lines = chosen, nodes.count <= SpaceTimeFigure.mostStoryLanes else { return [] }
-    let heard = lines.filter { line in
-      line.target == witness && lines.count { $0.departure == line.departure } == 1
-        && told.contains { $0.tellsSending && $0.node == line.source && $0.at == line.start }
+    return steps.sorted().compactMap { at in
+      arrows.filter { $0.source == witness && $0.start == at && $0.end <= to }.min { cost($0) < cost($1) }
     }
-    let rest = heard.prefix(1).flatMap { line in
-      messages(leaving: line.departure).filter { $0.type == line.type && $0 != line }
-    }
-    return rest.allSatisfy { $0.end <= to } ? rest : []
   }
 
   /// The node that asks all others alike, round after round, until all decide the same. Nil where anything goes wrong but at that node.

@@ -57,15 +57,13 @@ extension Lane {
     return stretch.powerless(in: gaps.filter { time.position($0.to) - time.position($0.from) >= Self.leastPart })
   }
 
-  /// In pixels: a hollow end that is shorter would be a speck before the next pill.
-  private static let leastOutlived = 24.0
-
   /// A lead, parted where a cut, a crash, a pause, a change of voters or its disk leaves it unable to commit, or it is so for long at its end; in a post-mortem also where its followers do. Any other
   /// stretch as it is.
   func partedByFaults(_ stretch: Stretch, in story: DrawnRun, on time: TimeMap) -> [Stretch] {
     guard stretch.condition == .up(.leader), !story.dialect.capabilities.has(.decree),
-      let lead = story.facts.leaderships.last(where: { $0.node == node && $0.stretch.from <= stretch.from })?.stretch
+      let leadership = story.facts.leaderships.last(where: { $0.node == node && $0.stretch.from <= stretch.from })
     else { return [stretch] }
+    let lead = leadership.stretch
     // Answers that are on their way as a fault strikes only put its effect off.
     let flight = story.facts.isImported ? .zero : story.typicalLatency * 6
     let commits = (story.nodeEvents[node] ?? []).filter { $0.kind == .commit }.map(\.time)
@@ -84,10 +82,10 @@ extension Lane {
       // In a standstill it may commit what it has taken before, and is hollow from then on.
       let isBelied = !isStandstill && commits.contains { gap.from + flight < $0 && $0 < gap.to }
       let endsIdle = isStandstill && gap.to == lead.to && gap.length > flight
-      // However soon it hears of its successor, an enlargement shows that it is of no use until then.
+      // However soon it hears that its followers have left it for a rival, it is of no use until then.
       let isOutlived =
-        isStandstill && gap.to == lead.to && story.facts.leaderships.contains { gap.holds(at: $0.stretch.from) }
-        && time.position(gap.to) - time.position(gap.from) >= Self.leastOutlived
+        isStandstill && gap.to == lead.to && leadership.isDeposed
+        && time.position(gap.to) - time.position(gap.from) >= Self.leastPart
       let isWeak = !story.hasFlappingLinks && (isDeserted || isStalled || goesOn || isStruck || endsIdle)
       if isWeak || isOutlived, !isBelied { gaps.append(gap) }
     }

@@ -55,7 +55,7 @@ extension DrawnRun {
 
 extension Panel {
   /// Whether its pale lines only complete what key messages begin. Words may then stand on them, if need be.
-  var hasFaintBackdrop: Bool { story.isDistilled }
+  var hasFaintBackdrop: Bool { story.showsGist }
 
   /// What words keep off: the heads of pale lines and stubs, with less air where they are faint, and their crosses.
   var signsOfBackdrop: [Rect] {
@@ -163,7 +163,6 @@ extension Legend {
   }
 
   private static func words(ofPale arrows: [Arrow], in story: DrawnRun) -> String {
-    if story.witness != nil { return "other line of a broadcast" }
     guard story.showsGist else {
       return "other \(arrows.allSatisfy { $0.type == arrows[0].type } ? "“\(arrows[0].kindWord)”" : "message")"
     }

@@ -35,6 +35,9 @@ extension Panel {
     case .response(succeeded: false) where isLabelledGist:
       let isEvident = first.hasPrefix("no, ") || story.facts.transaction == nil && !story.facts.decided.isEmpty
       return isEvident ? [first] : ["refused: \(first)", "refused"]
+    // "D leads" alone would not be known for an answer.
+    case .response(succeeded: false) where story.facts.hasRoles && !first.hasPrefix("no") && !first.contains("refus"):
+      return ["no: \(first)"] + mark.words
     case .response(succeeded: true) where isLong: return mark.words + ["ok"]
     // A remark in the margin says it, of this one or of one like it.
     case .commit where !style.quotesNotes && marks.contains(where: isTold): return []
