@@ -14,6 +14,12 @@ struct WholeRoundTests: SpaceTimeCases {
     run.events.filter { $0.kind == .receive && $0.node == node && $0.time == instant }.map { Int($0.message.index) }
   }
 
+  /// Random pictures, and one of nine nodes in which the fault was seen: it is rare.
+  private func pictures(of name: String, seeds: Int, and seed: UInt64) throws -> [(Timeline, Scene, String)] {
+    let found = try run(name, seed: seed, ["nodes": "9"])
+    return try [(found, scene(found), "seed \(seed)")] + pictures(of: name, seeds: seeds)
+  }
+
   @Test(arguments: ["raft-replication", "paxos-basic", "multi-paxos-steady", "pbft", "three-phase-commit"])
   func `the acknowledgements that a reader counts are solid, and bolder than what they answer`(name: String) throws {
     for (run, scene, call) in try pictures(of: name) where runsDown(scene) {
@@ -32,7 +38,7 @@ struct WholeRoundTests: SpaceTimeCases {
   }
 
   @Test func `no cell of the first round stands on a lane without the line that brings it`() throws {
-    for (run, scene, call) in try pictures(of: "multi-paxos-leader-crash", seeds: 3) {
+    for (run, scene, call) in try pictures(of: "multi-paxos-leader-crash", seeds: 3, and: 4_484) {
       let crash = try #require(run.events.first { $0.kind == .crash })
       let holders = Set(
         scene.items.filter { $0.tag.style == "entry" && $0.tag.kind == .pillText }.compactMap(\.tag.node))
@@ -47,7 +53,7 @@ struct WholeRoundTests: SpaceTimeCases {
 
   @Test func `the message that ends a lead in an enlargement has a line there`() throws {
     var (ends, bare) = (0, [String]())
-    for (run, scene, call) in try pictures(of: "raft-overwritten-entry", seeds: 4) {
+    for (run, scene, call) in try pictures(of: "raft-overwritten-entry", seeds: 4, and: 92_048) {
       let lead = RunFacts(of: run, in: library).leaderships[0]
       let lanes = words(in: scene) { $0.kind == .laneName }.dropFirst(
         words(in: overview(of: scene)) { $0.kind == .laneName }.count)
@@ -57,8 +63,8 @@ struct WholeRoundTests: SpaceTimeCases {
       ends += 1
       if !lines(in: scene).contains(cause) { bare.append(call) }
     }
-    // It may have left before the enlargement begins.
-    #expect(ends > 10 && bare.count * 10 <= ends, "\(bare)")
+    // One has left its sender within a tear.
+    #expect(ends > 10 && bare.count <= 1 && !bare.contains("seed 92048"), "\(bare)")
   }
 
   @Test(arguments: ["raft-election", "raft-minority-partition"])
