@@ -13,7 +13,7 @@ struct LabelPlacer {
   /// What a label must not cover.
   struct Obstacles {
     var messages = GridIndex<Line>()
-    /// Words keep off these only where that is as good.
+    /// Words may cover these, where no better place is free.
     var faintLines = GridIndex<Line>()
     /// The edges of heads, each with the message it belongs to.
     var heads = GridIndex<(segment: Segment, message: Int)>()

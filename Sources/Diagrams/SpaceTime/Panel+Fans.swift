@@ -28,7 +28,8 @@ extension Panel {
       arrow.messageClass == .ask && !isPhase
       ? drawn.count == 1
         || story.showsGist && drawn.count < sent.count { $0.fate == .received }
-          && (isLabelledGist && !story.isDuel || asks.contains { $0.count == 1 && $0[0].term == arrow.term })
+          && (isLabelledGist && axes.hasManyLanes && !story.isDuel
+            || asks.contains { $0.count == 1 && $0[0].term == arrow.term })
       : drawn.count < sent.count { $0.fate == .received && axes.lanes.contains($0.target) }
     let pale = (backdrop.map(\.arrow) + stubs.map(\.arrow)).count(where: isAlike)
     let isWhole = drawn.count + pale >= sent.count { $0.fate == .received && axes.lanes.contains($0.target) }

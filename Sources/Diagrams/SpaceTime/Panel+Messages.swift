@@ -253,7 +253,8 @@ extension Panel {
   private func widthInGist(_ arrow: Arrow) -> Double? {
     guard [.yes, .ok].contains(arrow.messageClass) else { return nil }
     // Many that are lost would outweigh the one that arrives.
-    if arrow.isLost { return arrow.messageClass == .yes && isLikeItsFan(arrow) ? 1.5 : nil }
+    let isOneOfMany = isLikeItsFan(arrow) || arrow.isDoomed && story.hasOnlyVotes
+    if arrow.isLost { return arrow.messageClass == .yes && isOneOfMany ? 1.5 : nil }
     if completesQuorum(arrow) { return look(of: arrow).messageClass == .yes ? 2.6 : 2.3 }
     if arrow.messageClass == .ok { return look(of: arrow).messageClass == .yes ? Self.widthOfVoice : 1.5 }
     let votes = arrows.map(\.arrow).filter { $0.messageClass == .yes }
