@@ -96,7 +96,7 @@ extension Panel {
 
   /// Grey where colours tell values.
   fileprivate func pen(of stub: Stub, _ theme: Theme) -> Pen {
-    var pen = Pen(stub.arrow, .overview, theme: theme)
+    var pen = Pen(look(of: stub.arrow), .overview, theme: theme)
     if usualValue != nil { pen.color = theme.neutral }
     return pen
   }
