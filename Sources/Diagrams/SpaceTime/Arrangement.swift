@@ -85,7 +85,7 @@ struct Arrangement {
     return Set(asks).subtracting(answered).filter { ask in
       (answered.contains { $0.departure == ask.departure } && story.facts.transaction == nil
         || isLong && asks.contains { $0.departure == ask.departure && $0.end < ask.end })
-        && !story.deposes(ask) && !story.endsCandidacy(ask)
+        && !story.endsLead(ask) && !story.endsCandidacy(ask)
     }
   }
 
@@ -95,7 +95,7 @@ struct Arrangement {
     let entries = arrows.filter { $0.messageClass == .append && !$0.detail.isEmpty && $0.fate == .received }
     let answered = entries.filter { entry in arrows.contains { $0.departure == entry.arrival } }
     return entries.filter { entry in
-      !answered.contains(entry) && answered.contains { $0.departure == entry.departure } && !story.deposes(entry)
+      !answered.contains(entry) && answered.contains { $0.departure == entry.departure } && !story.endsLead(entry)
         && !story.endsCandidacy(entry) && !story.caption.callouts.contains { $0.at == entry.end }
     }
   }

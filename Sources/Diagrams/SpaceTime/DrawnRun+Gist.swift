@@ -212,13 +212,16 @@ extension DrawnRun {
     } ?? false
   }
 
-  /// Whether a lead ends as it arrives. Of all that have waited for a paused leader, only one does that.
-  func deposes(_ arrow: Arrow) -> Bool {
-    facts.leaderships.contains { lead in
-      guard lead.node == arrow.target, lead.stretch.to == arrow.end else { return false }
-      guard arrow.wait > .zero, case .steppedDown(_, let message?) = lead.ending else { return true }
-      return Int(message.index) == arrow.message
-    }
+  /// Whether a lead ends as it arrives, and the run names no other message of that instant as the cause.
+  func endsLead(_ arrow: Arrow) -> Bool {
+    lead(endingWith: arrow).map { $0.deposedBy == nil || $0.deposedBy == MessageID(arrow.message) } ?? false
+  }
+
+  /// Whether the run names it as the message on which a leader steps down. Only of such a one may words say so.
+  func deposes(_ arrow: Arrow) -> Bool { lead(endingWith: arrow)?.deposedBy == MessageID(arrow.message) }
+
+  private func lead(endingWith arrow: Arrow) -> Leadership? {
+    facts.leaderships.first { $0.node == arrow.target && $0.stretch.to == arrow.end }
   }
 
   /// Whether a fault keeps it from a participant of a transaction, while the others get theirs, or a cut stops it as the vote of one: every one of them is needed.
@@ -251,7 +254,7 @@ extension DrawnRun {
 
   /// Whether it is of the first round of a leader, arrives, and deposes nobody.
   func isGreeting(_ arrow: Arrow) -> Bool {
-    arrow.messageClass == .append && !arrow.isLost && !deposes(arrow)
+    arrow.messageClass == .append && !arrow.isLost && !endsLead(arrow)
       && facts.leaderships.contains { $0.node == arrow.source && $0.stretch.from == arrow.start }
   }
 

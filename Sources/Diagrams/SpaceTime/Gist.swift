@@ -69,7 +69,7 @@ struct Gist {
     }
     kept.formUnion(story.arrows.filter(story.isOverdue).map(\.message))
     kept.subtract(links.latecomers.map(\.message))
-    kept.subtract(story.arrows.filter { story.isInLull(links.origin(of: $0).at) && !story.deposes($0) }.map(\.message))
+    kept.subtract(story.arrows.filter { story.isInLull(links.origin(of: $0).at) && !story.endsLead($0) }.map(\.message))
     // Causes come before their effects.
     for arrow in story.arrows.reversed() where kept.contains(arrow.message) {
       if let cause = links.causality.cause(of: arrow) { kept.insert(cause.message) }
@@ -197,7 +197,7 @@ private struct Links {
         return (rivals.first(where: wins) ?? rivals.min { $0.at < $1.at }) != step
       })
     let told = Set(story.caption.callouts.map(\.at))
-    return story.arrows.filter { spared.contains(origin(of: $0)) && !told.contains($0.end) && !story.deposes($0) }
+    return story.arrows.filter { spared.contains(origin(of: $0)) && !told.contains($0.end) && !story.endsLead($0) }
   }
 
   /// The round that does without a crashed node, and its first exchange after that. Of an empty round among up to six nodes all
@@ -219,9 +219,9 @@ private struct Links {
     if arrow.messageClass == .ask, !arrow.isLost, contested.contains(origin(of: arrow)),
       !winning.contains(origin(of: arrow))
     {
-      return story.deposes(arrow) || story.endsCandidacy(arrow)
+      return story.endsLead(arrow) || story.endsCandidacy(arrow)
     }
-    if story.showsIncidents, arrow.messageClass == .append, story.isKeptWaiting(arrow) { return story.deposes(arrow) }
+    if story.showsIncidents, arrow.messageClass == .append, story.isKeptWaiting(arrow) { return story.endsLead(arrow) }
     if story.showsIncidents, arrow.isLost, arrow.messageClass == .yes, story.findsElected(arrow) {
       return story.caption.callouts.contains { $0.tellsLoss && $0.at == arrow.end }
     }

@@ -131,12 +131,12 @@ struct GistStrip {
       }
       if overview.story.piercesWall(arrow, among: lanes) { return false }
       // What ends a lead is seen in both plots: above, the ribbon would end for no reason.
-      let deposes =
-        [.append, .no].contains(arrow.messageClass) && overview.story.deposes(arrow)
+      let endsLead =
+        [.append, .no].contains(arrow.messageClass) && overview.story.endsLead(arrow)
         && !overview.story.findsPaused(arrow)
       let isNeeded =
         zooms.contains { $0.arrows.contains(arrow) }
-        ? isEnlarged && deposes : !isEnlarged && told.contains(arrow.message) || overview.tellsDeposition(by: arrow)
+        ? isEnlarged && endsLead : !isEnlarged && told.contains(arrow.message) || overview.tellsDeposition(by: arrow)
       return isNeeded && !overview.story.hasFlappingLinks
         || arrow.isLostByChance && !overview.story.isLostOnWayToFallen(arrow)
           && !zooms.contains { $0.arrows.contains(arrow) }
@@ -254,6 +254,6 @@ extension Overview {
   /// Whether a remark on a run about incidents says that a leader steps down as the message arrives.
   func tellsDeposition(by arrow: Arrow) -> Bool {
     story.showsIncidents && arrow.fate == .received && arrow.wait == .zero && story.contains(arrow.start)
-      && story.deposes(arrow) && callouts.contains { $0.at == arrow.end && $0.node == arrow.target }
+      && story.endsLead(arrow) && callouts.contains { $0.at == arrow.end && $0.node == arrow.target }
   }
 }

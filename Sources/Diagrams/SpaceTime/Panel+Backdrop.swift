@@ -166,8 +166,8 @@ extension Legend {
     guard story.showsGist else {
       return "other \(arrows.allSatisfy { $0.type == arrows[0].type } ? "“\(arrows[0].kindWord)”" : "message")"
     }
-    if arrows.allSatisfy(story.isCauseOfStepDown) { return "deposes the \(story.dialect.word(.leader))" }
-    if arrows.contains(where: story.isCauseOfStepDown) { return "other message" }
+    if arrows.allSatisfy(story.deposes) { return "deposes the \(story.dialect.word(.leader))" }
+    if arrows.contains(where: story.deposes) { return "other message" }
     let answers = Set(arrows.filter(\.isAnswer).map(\.departure))
     if arrows.allSatisfy({ $0.isAnswer || answers.contains($0.arrival) }) { return "not needed for the quorum" }
     return answers.isEmpty ? "rest of a broadcast" : "rest of a broadcast, or a late answer"

@@ -66,9 +66,7 @@ extension Panel {
   /// "no: t3 is newer", for a simulated refusal that deposes a leader by its own term; none for any other message.
   func words(ofDeposing arrow: Arrow) -> [String] {
     guard arrow.messageClass == .no, arrow.term.isKnown, !arrow.isLost, arrow.lie == nil, !story.facts.isImported,
-      story.facts.leaderships.contains(where: {
-        $0.node == arrow.target && $0.stretch.to == arrow.end && $0.term < arrow.term
-      })
+      story.deposes(arrow)
     else { return [] }
     let term = story.dialect.short(arrow.term)
     return ["\(arrow.short): \(term) is newer", "\(arrow.short), \(term)"]

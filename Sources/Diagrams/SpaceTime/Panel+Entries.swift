@@ -22,7 +22,7 @@ extension Panel {
     // What overwrites the entry of the headline has words of its own, and what ends a lead the pill of its term.
     let laden = arrows.filter {
       $0.messageClass == .append && $0.fate == .received && story.contains($0.end)
-        && $0.end != story.overwritingOfHeadline?.at && !story.deposes($0)
+        && $0.end != story.overwritingOfHeadline?.at && !story.endsLead($0)
     }.compactMap { arrow in
       (story.commands(storedAt: arrow.arrival) ?? story.value(acceptedWith: arrow)).map { (arrow: arrow, commands: $0) }
     }

@@ -165,7 +165,7 @@ extension Panel {
       if layout.arrow.messageClass == .append { (pen.color, pen.head) = (theme.ink, .open) }
     }
     // The one line of an overview that turns the story is no routine.
-    if story.showsGist, !story.isChronicle, style.labels == .none, layout.reachesTarget, story.deposes(layout.arrow) {
+    if story.showsGist, !story.isChronicle, style.labels == .none, layout.reachesTarget, story.endsLead(layout.arrow) {
       (pen.width, pen.length) = (max(pen.width, 1.4), 7.5)
     }
     if isCutShort(layout) { pen.width = min(pen.width, 1.5) }

@@ -25,7 +25,7 @@ extension Panel {
       let others = drawn.filter { $0.source != step.node && $0.target != step.node }
       return pale.reduce(0) { $0 + knots.count(of: [$1], beside: others) } <= pale.count ? pale : []
     }
-    let deposing = story.arrows.filter { $0.end <= story.to && story.isCauseOfStepDown($0) }
+    let deposing = story.arrows.filter { $0.end <= story.to && story.deposes($0) }
     let unheard = story.unheardConsents(to: drawn, withEntries: axes.orientation == .down)
     let futile = requestToFallen(of: Array(broadcasts.keys), beside: drawn, knots)
     return Array(Set(rounds + (deposing + unheard).filter(mayBePale) + futile)).inOrderOfSending
@@ -88,14 +88,6 @@ extension DrawnRun {
   func messages(leaving step: NodeStep) -> [Arrow] {
     arrows[arrows.partitioningIndex { $0.start >= step.at }...].prefix { $0.start == step.at }.filter {
       $0.source == step.node
-    }
-  }
-
-  /// Whether the run names it as the message on which a leader steps down; another one may arrive in the same instant.
-  func isCauseOfStepDown(_ arrow: Arrow) -> Bool {
-    facts.leaderships.contains { lead in
-      guard case .steppedDown(_, let message?) = lead.ending else { return false }
-      return Int(message.index) == arrow.message && lead.stretch.to == arrow.end
     }
   }
 

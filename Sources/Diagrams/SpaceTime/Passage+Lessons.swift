@@ -34,7 +34,7 @@ extension Passage {
       return tale.count + promises.count(where: story.bringsAbout) - 4 * promises.count(where: isLate)
     }
     guard let tale = tales.max(by: { worth($0) < worth($1) }), let end = tale.map(\.end).max() else { return nil }
-    let outbidding = arrived.filter { $0.end <= end && rivals.contains($0.source) && story.deposes($0) }
+    let outbidding = arrived.filter { $0.end <= end && rivals.contains($0.source) && story.endsLead($0) }
     // Why one rival proposes the value of the other.
     let reports = arrived.filter { $0.messageClass == .yes && !$0.detail.isEmpty && $0.end <= end && !isLate($0) }
     let report =

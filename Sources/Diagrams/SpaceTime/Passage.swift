@@ -45,14 +45,14 @@ struct Passage {
     }
     let kept = passage.arrows
     passage.arrows.removeAll { ask in
-      ask.messageClass == .ask && !ask.isLost && !kept.contains { isAnswered(ask, by: $0) } && !story.deposes(ask)
+      ask.messageClass == .ask && !ask.isLost && !kept.contains { isAnswered(ask, by: $0) } && !story.endsLead(ask)
     }
     return passage
   }
 
   /// Without the messages of candidates that get no vote: as for those who lose beside a winner, one to the next lane is enough.
   func withoutLoners(in story: DrawnRun) -> Passage {
-    let voted = arrows.filter { $0.messageClass == .yes || $0.isLost || story.deposes($0) }
+    let voted = arrows.filter { $0.messageClass == .yes || $0.isLost || story.endsLead($0) }
     let loners = Set(arrows.filter { $0.messageClass == .ask }.map(\.source))
       .subtracting(voted.map { $0.isAnswer ? $0.target : $0.source })
     var passage = self
@@ -86,7 +86,7 @@ struct Passage {
     }
     var passage = self
     passage.arrows.removeAll { arrow in
-      !arrow.isAnswer && arrow.fate == .received && !isAnswered(arrow) && !story.deposes(arrow)
+      !arrow.isAnswer && arrow.fate == .received && !isAnswered(arrow) && !story.endsLead(arrow)
         && !isAnsweredWhenRepeated(arrow) && !fillsCell(arrow)
         && arrows.contains {
           $0.source == arrow.source && $0.start == arrow.start && $0.type == arrow.type && isAnswered($0)

@@ -313,7 +313,7 @@ struct PlainStrip {
     let late = wrong.filter { $0.lie == .delay }
     // One message that ends a lead, where a remark tells of that.
     let single = story.told.compactMap(chains.step).map(chains.chain).filter { chain in
-      chain.count == 1 && !zoom.part.contains(chain[0].end) && story.deposes(chain[0])
+      chain.count == 1 && !zoom.part.contains(chain[0].end) && story.endsLead(chain[0])
     }
     let deposing = ended.filter { overview.tellsDeposition(by: $0) && !zoom.part.contains($0.end) }
     let kept = Set(

@@ -229,7 +229,7 @@ struct RightFrame {
       style.terms = .all
       let full = Panel(story, axes: axes, style: style, arrows: arrows, area: area, canvas: canvas)
       // Where one refuses a leader, its term is the reason, and has to be seen.
-      if !full.hasMisleadingPill || arrows.contains(where: { $0.messageClass == .no && story.deposes($0) }) {
+      if !full.hasMisleadingPill || arrows.contains(where: { $0.messageClass == .no && story.endsLead($0) }) {
         panel = full
       }
     }

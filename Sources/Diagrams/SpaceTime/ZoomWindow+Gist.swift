@@ -20,7 +20,7 @@ extension DrawnRun {
     }
     let kept = exchange.arrows.filter { arrow in
       !harmless.contains(arrow)
-        && (isGreeting(arrow) || endsCandidacy(arrow) || deposes(arrow)
+        && (isGreeting(arrow) || endsCandidacy(arrow) || endsLead(arrow)
           || !harmless.contains { $0.departure == arrow.arrival })
     }
     return kept.map(close).max().map { Gist.Exchange(arrows: kept, from: exchange.from, to: min($0, exchange.to)) }
@@ -135,7 +135,7 @@ extension ZoomWindow {
     let seen = passage.window.from...(passage.window.to + story.typicalLatency)
     let deposing = steps.filter { step in
       step.arrows.count <= 2 && !step.arrows.contains(where: passage.arrows.contains)
-        && step.arrows.contains { story.deposes($0) && seen.contains($0.end) }
+        && step.arrows.contains { story.endsLead($0) && seen.contains($0.end) }
     }
     passage.arrows += deposing.flatMap(\.arrows)
     passage.window.from = deposing.map(\.from).reduce(passage.window.from, min)

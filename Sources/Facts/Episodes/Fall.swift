@@ -37,8 +37,11 @@ extension Episodes {
 }
 
 extension Leadership {
-  /// Whether a message has ended it that brought or named a newer term.
-  package var isDeposed: Bool {
-    if case .steppedDown(_, _?) = ending { true } else { false }
+  /// The message that has ended it, and brought or named a newer term; nil where none has.
+  package var deposedBy: MessageID? {
+    if case .steppedDown(_, let message) = ending { message } else { nil }
   }
+
+  /// Whether there is such a message.
+  package var isDeposed: Bool { deposedBy != nil }
 }
