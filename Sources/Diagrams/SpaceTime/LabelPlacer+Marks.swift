@@ -100,13 +100,13 @@ extension LabelPlacer {
 
   /// Places words right below others, in their manner; below those that lie along a line, beyond that. Nil where they would cover something.
   mutating func place(_ words: String, asSecondLineOf first: Text, on canvas: Canvas) -> Text? {
-    guard let text = secondLine(words, of: first, on: canvas) else { return nil }
+    guard let text = room(for: words, below: first, on: canvas) else { return nil }
     take(text)
     return text
   }
 
   /// Where they would stand.
-  func secondLine(_ words: String, of first: Text, on canvas: Canvas) -> Text? {
+  func room(for words: String, below first: Text, on canvas: Canvas) -> Text? {
     let run = TextRun(words, weight: first.runs[0].weight, color: first.runs[0].color)
     let extent = canvas.extent([run], size: Metrics.labelSize)
     let toMiddle = first.anchor == .middle ? 0 : first.extent.width / (first.anchor == .start ? 2 : -2)

@@ -246,7 +246,7 @@ struct LabelPlacer {
         let text = text(run, extent, height: height, at: place, beside: request)
         var cost = cost(of: text, request, place.cost, below: best)
         if cost < min(best, limit), let second = request.secondLine, !words.hasSuffix(second),
-          secondLine(second, of: text, on: canvas) == nil
+          room(for: second, below: text, on: canvas) == nil
         {
           // It stays a place that will do.
           cost += (limit - cost) * 0.9

@@ -108,13 +108,13 @@ extension Panel {
     return isInGist && !arrow.detail.isEmpty && cargo(of: arrow) == arrow.detail ? arrow.detail : nil
   }
 
-  /// Its tally, why it is a refusal, or "to all" where it stands for more lines than are drawn; of a witness the subtitle says that.
-  func secondLine(of arrow: Arrow) -> String? {
+  /// What its name does not say: its tally, why it is a refusal, or "to all" where it stands for more lines than are drawn; of a witness the subtitle says that.
+  func qualifier(of arrow: Arrow) -> String? {
     tally(of: arrow) ?? reason(ofSpentVote: arrow)
       ?? (story.witness == nil && standsForBroadcast(arrow) ? "to all" : nil)
   }
 
-  /// Below words that have had no room for it: their ``secondLine(of:)``, and once in a round "commit 1".
+  /// Below words that have had no room for it: their ``qualifier(of:)``, and once in a round "commit 1".
   func drawSecondLines(below labels: [LabelPlacer.Placement], with placer: inout LabelPlacer, on canvas: inout Canvas) {
     let said = labels.compactMap { label in
       arrows.first { $0.arrow.message == label.message }.map { (arrow: $0.arrow, text: label.text) }
@@ -137,7 +137,7 @@ extension Panel {
       let hasNews = !rounds.contains(arrow.departure) && !wordsWithCommit(of: arrow).isEmpty
       let news = hasNews && tally == nil ? newCommit(in: arrow).map(words(ofCommit:)) : nil
       let isAddressed = addressed.contains(arrow.departure) || axes.orientation == .right
-      let last = secondLine(of: arrow).map { arrow.isAnswer ? "(\($0))" : $0 }
+      let last = qualifier(of: arrow).map { arrow.isAnswer ? "(\($0))" : $0 }
       guard let words = tally ?? news ?? (isAddressed ? nil : last),
         let text = placer.place(words, asSecondLineOf: first, on: canvas)
       else { continue }

@@ -317,7 +317,7 @@ extension Panel {
         sides: !isLabelledGist ? (0, 3) : arrow.isAnswer ? (9, 0) : (0, 9),
         isOfReceiver: tally != nil || decides && axes.orientation == .down,
         namesTarget: isHiddenLoss(layout),
-        secondLine: axes.orientation == .down ? secondLine(of: arrow) ?? report(of: arrow) : nil)
+        secondLine: axes.orientation == .down ? qualifier(of: arrow) ?? report(of: arrow) : nil)
     }
   }
 

@@ -150,8 +150,8 @@ extension Panel {
     }
     if layout.arrow.messageClass == .append, hasOddConsent { pen.head = .open }
     if !story.showsGist, penWeight == .gist, layout.arrow.messageClass == .ok, !layout.arrow.isLost {
-      let (bold, usual) = pen.head == .filled ? (2.6, Self.widthOfVoice) : (2.3, 1.5)
-      (pen.width, pen.length) = setsOffRemark(layout.arrow) ? (bold, 9) : (usual, pen.length)
+      let widths = widths(ofConsent: layout.arrow)
+      (pen.width, pen.length) = setsOffRemark(layout.arrow) ? (widths.decisive, 9) : (widths.usual, pen.length)
     }
     // The news of a decision to many would outweigh all that has led to it.
     if penWeight == .gist, layout.arrow.messageClass == .other,
@@ -246,8 +246,10 @@ extension Panel {
     }
   }
 
-  /// Of one consent among several; clearly more than that of what a leader sends.
-  private static let widthOfVoice = 1.8
+  /// Of a consent that is one among several, clearly more than that of what a leader sends; and of the one that decides.
+  private func widths(ofConsent arrow: Arrow) -> (usual: Double, decisive: Double) {
+    look(of: arrow).messageClass == .yes ? (1.8, 2.6) : (1.5, 2.3)
+  }
 
   /// Beside the consent that decides, and in a crowd, a yes is fine; no acknowledgement is faint. Nil for other messages.
   private func widthInGist(_ arrow: Arrow) -> Double? {
@@ -255,12 +257,13 @@ extension Panel {
     // Many that are lost would outweigh the one that arrives.
     let isOneOfMany = isLikeItsFan(arrow) || arrow.isDoomed && story.hasOnlyVotes
     if arrow.isLost { return arrow.messageClass == .yes && isOneOfMany ? 1.5 : nil }
-    if completesQuorum(arrow) { return look(of: arrow).messageClass == .yes ? 2.6 : 2.3 }
-    if arrow.messageClass == .ok { return look(of: arrow).messageClass == .yes ? Self.widthOfVoice : 1.5 }
+    let widths = widths(ofConsent: arrow)
+    if completesQuorum(arrow) { return widths.decisive }
+    if arrow.messageClass == .ok { return widths.usual }
     let votes = arrows.map(\.arrow).filter { $0.messageClass == .yes }
     // Without a bold one among them, only their colour would tell them from what a leader sends.
     let areTold = votes.contains(where: completesQuorum) || !arrows.contains { $0.arrow.messageClass == .append }
-    return votes.count > 1 && areTold ? Self.widthOfVoice : nil
+    return votes.count > 1 && areTold ? widths.usual : nil
   }
 
   /// Whether it has no class, and all such messages of a plot with stages are sent by nodes that have decided.

@@ -58,7 +58,7 @@ enum StoryFlaws {
       lost.isLostByChance && !labels.contains { $0.tag.message == lost.message }
     }
     return Double(10 * panel.broadcasts(unlabelledIn: items) + 2 * (fans.all - fans.labelled) + max(silentMarks, 0))
-      + 0.7 * Double(bare) + 6 * Double(panel.secondLines(missingIn: labels)) + 10 * Double(riddles)
+      + 0.7 * Double(bare) + 6 * Double(panel.qualifiers(missingIn: labels)) + 10 * Double(riddles)
   }
 
   /// The pixels by which remarks stand off their instants, and a line more for each tie that is bent.
@@ -76,9 +76,9 @@ enum StoryFlaws {
 
 extension Panel {
   /// How many of the tallies, and of the broadcasts that are "to all" and not drawn so, lack these words.
-  fileprivate func secondLines(missingIn labels: [Item]) -> Int {
+  fileprivate func qualifiers(missingIn labels: [Item]) -> Int {
     let wanted = Set(
-      arrows.map(\.arrow).compactMap { arrow in secondLine(of: arrow).map { Said(step: arrow.departure, words: $0) } })
+      arrows.map(\.arrow).compactMap { arrow in qualifier(of: arrow).map { Said(step: arrow.departure, words: $0) } })
     let said = labels.count { item in
       guard case .text(let text) = item.shape else { return false }
       return wanted.contains { text.string.contains($0.words) }

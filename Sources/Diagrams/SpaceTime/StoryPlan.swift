@@ -114,11 +114,10 @@ struct StoryPlan {
     return ways + (two + tall).map { way(all, $0) } + (isForced ? [way(all, tall[tall.count - 1], tilt: 5)] : [])
   }
 
-  /// With more it is a thicket, and its strip is better: sooner among many lanes, in a duel, and in a start of many phases.
+  /// With more it is a thicket, and its strip is better: sooner among many lanes, and in a duel.
   private static func mostLines(of story: DrawnRun) -> Int {
     let lanes = story.nodes.count
-    let isInPhases = story.showsGist && story.dialect.milestones.contains(where: \.isJoined)
-    if lanes > SpaceTimeFigure.mostStoryLanes || lanes > 5 && isInPhases { return few }
+    if lanes > SpaceTimeFigure.mostStoryLanes { return few }
     return story.isDuel && lanes > 4 ? few * 3 / 2 : SpaceTimeFigure.mostStoryArrows
   }
 
