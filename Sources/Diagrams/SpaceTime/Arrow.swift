@@ -116,7 +116,7 @@ extension Arrow {
 
   /// What messages of its kind are called, for legends; the class of one that has no name of its own.
   var kindWord: String {
-    let word = Self.fitting([isAnswer ? short : type])[0]
+    let word = Self.fitting([isAnswer || messageClass == .other ? short : type])[0]
     return word.allSatisfy { $0.isWhitespace || $0 == "…" } ? messageClass.word : word
   }
 

@@ -11,6 +11,7 @@ import Timelines
 /// - the answers to a broadcast up to the one that brings something about, and all answers to a candidate that fails alone;
 /// - of a candidate that loses beside a rival only the votes that it counts, or else one answer;
 /// - of pre-votes that are asked for at once, only those of one node;
+/// - of a ``LeaderSearch``, how the one that is found gets its majority;
 /// - the requests of a candidate without a rival, a leader's first round, and the first that carries an entry;
 /// - the votes and acceptances that are lost while they are still needed, and all votes that die at a cut;
 /// - what a round of a transaction fails to bring to a participant, and the votes for want of which its manager aborts;
@@ -38,7 +39,7 @@ struct Gist {
   /// By start.
   let exchanges: [Exchange]
 
-  /// O(messages log messages + candidacies²).
+  /// O(messages log messages + candidacies²); where nodes look for a leader, O(messages) more for each that joins one.
   ///
   /// - Parameter refusal: which answer stays of those to a candidate that gets no vote.
   /// - Parameter sparesGreetings: whether the empty first round of a leader that sends entries later is left out, but for what changes its receiver.
@@ -74,7 +75,11 @@ struct Gist {
     for arrow in story.arrows.reversed() where kept.contains(arrow.message) {
       if let cause = links.causality.cause(of: arrow) { kept.insert(cause.message) }
     }
-    kept.subtract(links.rivalPreVotes.map(\.message))
+    kept.subtract((links.rivalPreVotes + links.betweenLosers).map(\.message))
+    if let search = LeaderSearch(in: story, links.causality) {
+      kept.subtract((search.canvass + search.stragglers(beside: kept)).map(\.message))
+      kept.formUnion(search.endorsements.map(\.message))
+    }
     // Of a part of a run, what its edges cut off would be a fragment; but nothing else says what goes on at the ends of a window.
     let first = story.keepsEnds && story.from == story.seen.begin ? .zero : story.from
     let last = story.bounds.count == 1 || story.keepsEnds && story.to == story.seen.end ? .never : story.to
@@ -198,6 +203,24 @@ private struct Links {
       })
     let told = Set(story.caption.callouts.map(\.at))
     return story.arrows.filter { spared.contains(origin(of: $0)) && !told.contains($0.end) && !story.endsLead($0) }
+  }
+
+  /// Among six nodes and more, what two that a third outbids ask and answer each other, unless that ends a ribbon.
+  var betweenLosers: [Arrow] {
+    guard story.timeline.nodes.count > 5, story.dialect.capabilities.settlesSingly, !story.isDuel else { return [] }
+    let (reach, told) = (story.typicalLatency * 2, Set(story.caption.callouts.filter(\.tellsLoss).map(\.at)))
+    let losing = contested.subtracting(winning).filter { step in
+      winning.contains { ((step.at - reach)...(step.at + reach)).contains($0.at) && $0.node != step.node }
+    }
+    return story.arrows.filter { arrow in
+      guard [.ask, .no].contains(arrow.messageClass), case let step = origin(of: arrow), losing.contains(step),
+        !arrow.isLostByChance, !told.contains(arrow.end), !story.endsLead(arrow), !story.endsCandidacy(arrow)
+      else { return false }
+      let other = arrow.isAnswer ? arrow.source : arrow.target
+      let isCounted = !arrow.isAnswer && causality.sent[arrow.arrival]?.contains { $0.messageClass == .yes } == true
+      return !isCounted
+        && losing.contains { $0.node == other && ((step.at - reach)...(step.at + reach)).contains($0.at) }
+    }
   }
 
   /// The round that does without a crashed node, and its first exchange after that. Of an empty round among up to six nodes all

@@ -11,6 +11,15 @@ extension DrawnRun {
     showsGist && dialect.capabilities.has(.decree) && facts.elections.count > 2
       && Set(facts.elections.flatMap(\.candidates)).count == 2
   }
+
+  /// Right before a rival that has not heard of the decision begins one more ballot, which no headline counts; never where that leaves the
+  /// sign at `instant` no room.
+  func endOfDuel(after instant: Instant) -> Instant {
+    guard isDuel, let decision = facts.decided.first?.at, decision <= instant,
+      let late = facts.elections.first(where: { $0.start > decision })?.start, (late - instant) * 8 > typicalLatency
+    else { return .never }
+    return late - .microseconds(1)
+  }
 }
 
 extension Passage {

@@ -367,7 +367,9 @@ struct Passage {
       .filter { lane in !story.facts.leaderships.contains { $0.node == lane && window.contains($0.stretch.from) } }
     // What a rival answers is no news.
     let asks = near.filter { $0.source == node && $0.start == candidacy.start && beside.contains($0.target) }
-    let ask = asks.first { !losers.contains($0.target) } ?? asks.first
+    let ask =
+      asks.first { !losers.contains($0.target) }
+      ?? (story.nodes.count > 5 && story.dialect.capabilities.settlesSingly ? nil : asks.first)
     let answer = near.first { $0.isAnswer && $0.source == ask?.target && $0.start == ask?.end }
     let ending = near.first { $0.target == node && $0.end == candidacy.end && lanes.contains($0.source) }
     // Of so short a candidacy, the line would start under the pill of the next term.
@@ -407,7 +409,7 @@ struct Passage {
     // An answer that breaks a rule has words beside its sign.
     let isBroken = story.facts.violations.contains { $0.at == window.to }
     let to = max(min(window.to + (isBroken ? story.typicalLatency : air), after), window.to + half)
-    return ZoomWindow(from: max(from, story.from), to: min(to, story.to))
+    return ZoomWindow(from: max(from, story.from), to: min(to, story.to, story.endOfDuel(after: window.to)))
   }
 
   /// Whether it is of the first round of a leader, has no answer here, and deposes nobody.
