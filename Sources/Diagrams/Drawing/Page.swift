@@ -73,8 +73,8 @@ struct Page {
   func drawNotes(_ notes: [Prose], principles: [Int: String] = [:], from y: Double, on canvas: inout Canvas) -> Double {
     guard !notes.isEmpty else { return y }
     func length(_ index: Int) -> Int { notes[index].plain.count + (principles[index]?.count ?? 0) }
-    // Of three, one that is as long as the others together has half of the page.
-    let isEven = notes.count == 3 && [0, 2].allSatisfy { 2 * length($0) < notes.indices.map(length).reduce(0, +) }
+    // Of three, one that is far longer than the others has half of the page.
+    let isEven = notes.count == 3 && [0, 2].allSatisfy { 9 * length($0) < 4 * notes.indices.map(length).reduce(0, +) }
     // Of four in three columns, one would hang below the others; with principles, narrow columns would be long.
     let hasThree = width >= 600 && notes.count != 4 && (principles.isEmpty || isEven)
     let columns = min(notes.count, hasThree ? 3 : width >= 420 ? 2 : 1)

@@ -88,7 +88,7 @@ struct Bystanders {
     let names = canvas.items.compactMap { item -> Double? in
       if case .text(let name) = item.shape, item.tag.kind == .laneName { OrientedBox(name).bounds.minX } else { nil }
     }
-    let (title, edge) = ("\(nodes.count) more", (names.min() ?? .infinity) - 8)
+    let (title, edge) = ("\(nodes.count) more", (names.min() ?? .infinity) - 14)
     let end = min(x + canvas.width(title, size: Metrics.smallSize) / 2, edge)
     if end >= x {
       canvas.text(

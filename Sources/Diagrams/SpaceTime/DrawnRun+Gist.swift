@@ -76,8 +76,9 @@ extension DrawnRun {
     // Commands that are done by the first fault have no part in what it brings about.
     let isOfFault = isAboutTakeover || caption.focus == nil && !roundWithoutFallen.isEmpty
     let done = isOfFault ? commandsDone(by: firstFault ?? .zero) : victory
-    let told = caption.callouts.first { $0.at > max(victory, done) && !$0.isRoutine && !isRepeatedAfterFault($0) }?.at
     let asked = tellingRequests.first { !isOfFault || $0.at > done }?.at
+    let settled = end(ofElectionWonAt: victory, before: [firstFault, asked].compactMap(\.self).min() ?? victory)
+    let told = caption.callouts.first { $0.at > max(settled, done) && !$0.isRoutine && !isRepeatedAfterFault($0) }?.at
     let trigger = [firstFault, asked, told].compactMap { $0 }.min() ?? to
     let round = arrows.first { $0.messageClass == .append && $0.start < trigger && trigger < $0.end }
     let isAsked = trigger == asked
@@ -85,7 +86,16 @@ extension DrawnRun {
     // Before its cross, the ribbon of a leader has room for its word; many lanes have a larger scale.
     let airs = (first == firstFault ? [timeline.nodes.count > 5 ? 5 : 7] : []) + [4]
     let starts = airs.map { first - Elapsed(microseconds: typicalLatency.microseconds * Int64($0) / 6) }
-    return starts.first { victory < $0 && $0 < to }.map { part(from: $0, to: to) } ?? self
+    guard let start = starts.first(where: { victory < $0 && $0 < to }) else { return self }
+    return part(from: first == trigger ? max(start, settled + .microseconds(1)) : start, to: to)
+  }
+
+  /// When the last rival of the winner gives up, if that is well before an instant and nothing else is told until then; else the victory. Its ribbon would end without a cause.
+  private func end(ofElectionWonAt victory: Instant, before instant: Instant) -> Instant {
+    let ends = facts.elections.filter { $0.start < victory }.flatMap(\.candidacies).map { $0.end ?? .never }
+    let last = ends.reduce(victory, max)
+    let tellsMore = caption.callouts.contains { victory < $0.at && $0.at <= last && !ends.contains($0.at) }
+    return !tellsMore && last < instant - Elapsed(microseconds: typicalLatency.microseconds / 3) ? last : victory
   }
 
   /// When the last command before an instant is answered; zero where one is still under way then, or something else is told before it.
@@ -220,7 +230,8 @@ extension DrawnRun {
   /// Whether the run names it as the message on which a leader steps down. Only of such a one may words say so.
   func deposes(_ arrow: Arrow) -> Bool { lead(endingWith: arrow)?.deposedBy == MessageID(arrow.message) }
 
-  private func lead(endingWith arrow: Arrow) -> Leadership? {
+  /// That of its target which ends in the instant of its arrival.
+  func lead(endingWith arrow: Arrow) -> Leadership? {
     facts.leaderships.first { $0.node == arrow.target && $0.stretch.to == arrow.end }
   }
 

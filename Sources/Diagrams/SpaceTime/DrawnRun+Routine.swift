@@ -1,5 +1,6 @@
 import Dialects
 import Facts
+import Telling
 import Timelines
 
 // The routine of a leader: its rhythm, and the messages of it that a plot can do without.
@@ -24,6 +25,25 @@ extension DrawnRun {
     let rounds = Dictionary(grouping: sends.prefix(400), by: \.node)
     let periods = rounds.values.flatMap { zip($0, $0.dropFirst()).map { $1.at - $0.at } }.filter { $0 > .zero }.sorted()
     return periods.count < least ? nil : periods[periods.count / 2]
+  }
+
+  /// Among five nodes and more, the run up to a round or more after the last thing that happens, where all faults are over and the rest would take a fifth of
+  /// the plot from them; else nil.
+  var withoutLastRounds: DrawnRun? {
+    guard nodes.count > 4, !showsIncidents, !facts.faults.isEmpty,
+      !(facts.faults + facts.unwritable).contains(where: \.isOpen),
+      let period = heartbeatPeriod
+    else { return nil }
+    let happenings =
+      drawnInstants.filter { $0 < to } + changes + facts.requests.map(\.at) + caption.callouts.map(\.at)
+      + arrows.filter(\.isLost).map(\.end)
+    let last = happenings.reduce(from, max)
+    let earliest = last + max(period, Elapsed(microseconds: (last - from).microseconds / 7))
+    // A round that the edge cuts off would be a fragment.
+    guard let next = arrows.first(where: { $0.messageClass == .append && $0.start > earliest })?.start,
+      (to - next) * 5 > to - from
+    else { return nil }
+    return part(from: from, to: next - .microseconds(1))
   }
 
   /// Plain rounds of a leader that began before the part, or of which nothing arrives in it. For parts with few messages.

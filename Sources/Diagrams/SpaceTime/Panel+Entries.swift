@@ -1,13 +1,16 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 // A commit is about who holds an entry: a cell on each lane shows that, where a pill shows a term.
 
 extension Panel {
   /// A longer command would hide its lane.
-  private static let longestEntry = 8
+  fileprivate static let longestEntry = 8
+  /// For the sign of what undoes a command, the pill of a new term and the line that brings it; in pixels.
+  private static let roomBeforeUndoing = 34.0
   /// Of a cross or a diamond with its halo, in pixels.
   private static let radiusOfSigns = 11.0
 
@@ -69,8 +72,17 @@ extension Panel {
         place(command, on: arrow.target, at: axes.point(arrow.end, arrow.target))
       else { return [] }
     }
+    let first = cells.first
+    // What a node holds in vain stands as near to its undoing as there is room.
+    if axes.orientation == .right, let (step, command) = story.outdatedCommand, axes.lanes.contains(step.node) {
+      let words = "has \(command)"
+      let ends =
+        [axes.time.position(step.at) - Self.roomBeforeUndoing] + axes.time.windows.reversed().map { $0.end - 8 }
+      let centres = ends.filter { $0 <= ends[0] }.map { Point($0 - width(words) / 2, axes.across(step.node)) }
+      _ = centres.first { place(words, on: step.node, at: $0) }
+    }
     // A follower that has it from before counts for the majority, and may have no line at all.
-    guard let first = cells.first, let bringer = laden.first(where: { !$0.commands.isEmpty })?.arrow else { return [] }
+    guard let first, let bringer = laden.first(where: { !$0.commands.isEmpty })?.arrow else { return cells }
     // The leader counts itself.
     for step in Set(laden.map(\.arrow.departure)).sorted(by: { ($0.at, $0.node) < ($1.at, $1.node) }) {
       guard let commands = story.commands(storedAt: step), commands.count == 1, commands[0].count <= longestEntry
@@ -103,6 +115,19 @@ extension Panel {
 }
 
 extension DrawnRun {
+  /// Where the headline is about an entry that is overwritten, or a stale read: that step, and the command which its node has held since before this part.
+  fileprivate var outdatedCommand: (step: NodeStep, command: String)? {
+    guard let focus = caption.focus, contains(focus) else { return nil }
+    let isStale = facts.staleReads.contains { $0.read.completed == focus }
+    let answer = isStale ? localEvents.map(\.event).first { $0.kind == .response && $0.time == focus } : nil
+    guard let (node, value) = overwritingOfHeadline.map({ ($0.node, $0.old) }) ?? answer.map({ ($0.node, $0.label) }),
+      let last = nodeEvents[node]?.last(where: { $0.time < focus && [.append, .truncate].contains($0.kind) }),
+      last.kind == .append, last.time < from, timeline.entries[last.entry].value == value,
+      (1...Panel.longestEntry).contains(timeline.text(value).count)
+    else { return nil }
+    return (NodeStep(node: node, at: focus), timeline.text(value))
+  }
+
   /// Whether the last entry of a step is the last that a node has stored before this part, and nothing has befallen the node or its log since.
   func holdsThroughout(_ node: NodeID, whatIsStoredAt step: NodeStep) -> Bool {
     let last = nodeEvents[node]?.last {

@@ -111,13 +111,18 @@ extension Panel {
     return winner
   }
 
-  /// "3 of 9 votes", its own among them, in a gist with words.
+  /// "3 of 9 votes", its own among them, in a gist with words or with a remark on that count.
   private func tally(of stretch: Lane.Stretch, of node: NodeID) -> String? {
     let candidacy = story.facts.elections.lazy.flatMap(\.candidacies).first {
       $0.node == node && $0.start == stretch.from
     }
-    guard story.showsGist, style.labels == .all, story.facts.memberships.isEmpty, let candidacy, let end = candidacy.end
-    else { return nil }
+    guard story.showsGist, story.facts.memberships.isEmpty, let candidacy, let end = candidacy.end else { return nil }
+    // An overview may have no pill to say that the ribbon goes on in a later term.
+    let isOfOneTerm = axes.time.position(stretch.to) - axes.time.position(min(end, stretch.to)) < 2 * Metrics.pillHeight
+    let isTold = story.caption.callouts.contains { callout in
+      story.facts.elections.contains { $0.term == callout.tallied && $0.candidacies.contains(candidacy) }
+    }
+    guard style.labels == .all || isOfOneTerm && isTold else { return nil }
     let votes = Set(candidacy.votes.filter { $0.isGrant && $0.received ?? .never < end }.map(\.voter)).count + 1
     return "\(votes) of \(story.timeline.nodes.count) \(story.dialect.words[.vote].many)"
   }

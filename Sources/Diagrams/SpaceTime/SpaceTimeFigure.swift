@@ -73,7 +73,10 @@ enum SpaceTimeFigure {
     let later =
       mayTrim
       ? overview.story.aroundAbdication ?? overview.story.afterFirstElection ?? overview.story.withoutSilentEnd() : nil
-    let shorter = later.map { Overview($0, options, canvas) } ?? overview
+    var shorter = later.map { Overview($0, options, canvas) } ?? overview
+    if mayTrim, shorter.time.folds.isEmpty, isStrip(shorter), let brief = shorter.story.withoutLastRounds {
+      shorter = Overview(brief, options, canvas)
+    }
     let framed = mayTrim ? shorter.aroundIncidents(of: story, canvas) : nil
     guard let strip = [framed, shorter].compactMap(\.self).first(where: isStrip) else {
       return TextureForm(framed ?? overview, in: story).scene(canvas)
