@@ -1,4 +1,5 @@
 import Scenes
+import Timelines
 
 #if canImport(Darwin)
   import Darwin
@@ -47,5 +48,15 @@ extension ArrowLayout {
     let half = min(4.2 / sine, 12)
     let reach = half / over.length
     return Segment(over.point(at: max(0, t - reach)), over.point(at: min(1, t + reach)))
+  }
+}
+
+extension DrawnRun {
+  /// In the order of drawing where a reader counts consents: no line breaks one of these but a loss or a later one, and that which decides is the latest.
+  func withConsentsOnTop(_ layouts: [ArrowLayout]) -> [ArrowLayout] {
+    func level(_ arrow: Arrow) -> Int {
+      arrow.isLost ? 3 : ![.yes, .ok].contains(arrow.messageClass) ? 0 : bringsAbout(arrow) ? 2 : 1
+    }
+    return layouts.enumerated().map { (level($1.arrow), $0, $1) }.sorted { ($0.0, $0.1) < ($1.0, $1.1) }.map(\.2)
   }
 }

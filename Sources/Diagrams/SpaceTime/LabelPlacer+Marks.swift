@@ -40,8 +40,7 @@ extension LabelPlacer {
         }
         let cost =
           coverage(of: text) + (isAtLoss || isAtRival ? 40 : 0) + Double(isLeading && order < 2 ? 1 - order : order)
-          + 10
-          * Double(rank)
+          + 10 * Double(rank) + (coversFaintLine(OrientedBox(text)) ? Self.costOfFaintLine : 0)
         if cost < (best?.cost ?? .infinity) { best = (cost, text) }
       }
     }
@@ -119,7 +118,8 @@ extension LabelPlacer {
         [run], size: Metrics.labelSize, at: first.position + $0, anchor: .middle, angle: first.angle,
         halo: Text.Halo(color: halo, width: 2.2), extent: extent)
     }
-    return texts.first { coverage(of: $0) == 0 }
+    let free = texts.lazy.filter { coverage(of: $0) == 0 }
+    return free.first { !coversFaintLine(OrientedBox($0)) } ?? free.first
   }
 
   /// Places the first of `words` above the middle of a bar, or near it; nil where they would cover something there.
@@ -215,6 +215,7 @@ extension LabelPlacer {
         && (line.half > 1 ? box.grown(by: line.half + 0.2) : grown).isTouched(by: line.segment)
     }
     let heads = obstacles.heads.near(grown.bounds).count { grown.isTouched(by: $0.segment) }
-    return Double(boxes + 40 * (lines + heads + (text.string.count > 2 && stutters(text) ? 1 : 0)))
+    let faint = !obstacles.mayCoverFaintLines && coversFaintLine(box) ? 1 : 0
+    return Double(boxes + 40 * (lines + heads + faint + (text.string.count > 2 && stutters(text) ? 1 : 0)))
   }
 }

@@ -13,8 +13,10 @@ struct LabelPlacer {
   /// What a label must not cover.
   struct Obstacles {
     var messages = GridIndex<Line>()
-    /// Words may cover these, where no better place is free.
+    /// Words may stand closer to these than to their own message, if need be.
     var faintLines = GridIndex<Line>()
+    /// Whether words may cover those, where no better place is free.
+    var mayCoverFaintLines = false
     /// The edges of heads, each with the message it belongs to.
     var heads = GridIndex<(segment: Segment, message: Int)>()
     /// Lanes, pills, walls, folds.
@@ -307,9 +309,11 @@ struct LabelPlacer {
     let clearance = request.half + halo.width
     if abs(angle) > steepest {
       let slope = abs(direction.y) < 0.01 ? 0 : abs(direction.x / direction.y)
+      // Above a flat line, the tail of a "y" would touch it.
+      let depth = height / 2 + (side * direction.x * direction.y > 0 ? Self.descender : 0)
       let offset =
         manner == .dense
-        ? 4.5 + 0.38 * height * slope : height / 2 * slope + max(4.5, clearance * (1 + slope * slope).squareRoot())
+        ? 4.5 + 0.38 * height * slope : depth * slope + max(4.5, clearance * (1 + slope * slope).squareRoot())
       return Text(
         [run], size: Metrics.labelSize, at: Point(place.base.x + side * offset, place.base.y + middle),
         anchor: place.isBelow ? .start : .end, angle: 0, halo: halo, extent: extent)
@@ -338,9 +342,19 @@ struct LabelPlacer {
         cost = max(cost, request.namesTarget && line.kind == request.kind ? Self.misleading : 8)
       }
     }
-    return cost
+    let isBehindFaintLine = obstacles.faintLines.near(reach).contains {
+      $0.message != request.message && box.distance(to: $0.segment) < own
+    }
+    return max(cost, isBehindFaintLine ? 8 : 0)
   }
 
+  func coversFaintLine(_ box: OrientedBox, but own: Int? = nil) -> Bool {
+    let grown = box.grown(by: 1.2)
+    return obstacles.faintLines.near(grown.bounds).contains { $0.message != own && grown.isTouched(by: $0.segment) }
+  }
+
+  /// Where words may cover one: less than shorter words would cost.
+  static let costOfFaintLine = 15.0
   /// Pixels by which the tails of letters reach below the box of their words.
   private static let descender = 1.0
   private static let misleading = 70.0
@@ -389,10 +403,7 @@ struct LabelPlacer {
     for head in obstacles.heads.near(grown.bounds) where grown.isTouched(by: head.segment) {
       cost += head.message == request.message ? 6 : 40
     }
-    let covers = obstacles.faintLines.near(grown.bounds).contains {
-      $0.message != request.message && grown.isTouched(by: $0.segment)
-    }
-    if covers { cost += 15 }
+    if coversFaintLine(box, but: request.message) { cost += obstacles.mayCoverFaintLines ? Self.costOfFaintLine : 40 }
     if cost >= least { return .infinity }
     return cost + ambiguity(of: box, request)
   }

@@ -88,7 +88,7 @@ private struct Tangle {
     /// In typical latencies.
     var start: Double
     var end: Double
-    /// How much it matters that it is easily followed: most where it is lost by chance, or the only one of its type; then where it elects.
+    /// How much it matters that it is easily followed: most where it is lost by chance, or the only one of its type; then where it elects or commits.
     var weight: Double
     /// Whether it asks for a vote, or gives one.
     var isVote: Bool
@@ -96,7 +96,11 @@ private struct Tangle {
     var isCounted: Bool
   }
 
+  /// By places in the given order: a node whose answer is not needed, the one whose answer decides that round, and who counts them.
+  private typealias Latecomer = (node: Int, decider: Int, counter: Int)
+
   private let lines: [Line]
+  private let latecomers: [Latecomer]
   /// The pairs of lines that are under way together, and do not leave together.
   private let meetings: [(Int, Int)]
   /// By place in the given order: when lines begin and end on the lane.
@@ -117,6 +121,8 @@ private struct Tangle {
   private static let surcharges = (ribbon: 1.2, voteUnderRibbon: 3.0, client: 3.0, merging: 2.5, wedgedClient: 12.0)
   /// What two heads at one place cost more where a reader counts them.
   private static let mergingOfCounted = 6.0
+  /// What a late answer costs on the side of the one that decides: it takes the room for the tally.
+  private static let costOfLatecomer = 1.2
   /// In latencies: a line that passes so near to the end of another one seems to end there too.
   private static let near = 0.2
 
@@ -125,15 +131,24 @@ private struct Tangle {
     let places = Dictionary(uniqueKeysWithValues: order.enumerated().map { ($1, $0) })
     let unit = Double(max(story.typicalLatency.microseconds, 1))
     let types = Dictionary(grouping: arrows, by: \.type)
-    func elects(_ arrow: Arrow) -> Bool {
+    func decides(_ arrow: Arrow) -> Bool {
       story.facts.leaderships.contains { $0.node == arrow.target && $0.stretch.from == arrow.end }
+        || story.isDistilled && [.yes, .ok].contains(arrow.messageClass) && story.bringsAbout(arrow)
+    }
+    let deciding = story.showsGist ? arrows.filter { $0.isAnswer && decides($0) } : []
+    latecomers = deciding.flatMap { last -> [Latecomer] in
+      let round = arrows.first { $0.arrival == last.departure }?.departure
+      let unanswered = arrows.filter { request in
+        request.departure == round && request.fate == .received && !arrows.contains { $0.departure == request.arrival }
+      }
+      return unanswered.map { (places[$0.target] ?? 0, places[last.source] ?? 0, places[last.target] ?? 0) }
     }
     let lines = arrows.map {
       Line(
         source: places[$0.source] ?? 0, target: places[$0.target] ?? 0, start: Double($0.start.microseconds) / unit,
         end: Double($0.landing.microseconds) / unit,
         weight: $0.isLostByChance || types[$0.type]?.count == 1 && $0.messageClass != .append
-          ? 4 : elects($0) ? 2.5 : 1,
+          ? 4 : decides($0) ? 2.5 : 1,
         isVote: $0.messageClass == .ask || $0.messageClass == .yes,
         isCounted: story.isDistilled && [.ask, .yes, .ok].contains($0.messageClass))
     }
@@ -178,7 +193,8 @@ private struct Tangle {
     var place = given
     for (index, lane) in given.enumerated() { place[lane] = index }
     let positions = LaneOrder.gaps(between: order, hubs: hubs).reduce(into: [0.0]) { $0.append($0[$0.count - 1] + $1) }
-    var cost = 0.0
+    let crowding = latecomers.count { (place[$0.node] < place[$0.counter]) == (place[$0.decider] < place[$0.counter]) }
+    var cost = Self.costOfLatecomer * Double(crowding)
     for line in lines {
       let (from, to) = (place[line.source], place[line.target])
       func time(at position: Double) -> Double {

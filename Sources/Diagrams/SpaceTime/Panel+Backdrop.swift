@@ -54,7 +54,7 @@ extension DrawnRun {
 }
 
 extension Panel {
-  /// Whether its pale lines only complete what key messages begin. Words may then stand on them, if need be.
+  /// Whether its pale lines only complete what key messages begin. Words may then stand close to them.
   var hasFaintBackdrop: Bool { story.showsGist }
 
   /// What words keep off: the heads of pale lines and stubs, with less air where they are faint, and their crosses.
@@ -84,23 +84,38 @@ extension Panel {
     }
   }
 
-  /// "late yes" on one pale vote for each candidate of a gist, where all other words have left room.
-  func drawWordsOfLateVotes(with placer: inout LabelPlacer, on canvas: inout Canvas) {
-    let requests = backdrop.filter { story.showsGist && $0.arrow.messageClass == .yes && $0.reachesTarget }.map {
-      layout in
+  static let stylesOfPaleWords = (vote: "late vote", other: "of a pale line")
+
+  /// Where all other words have left room: "late yes" on one pale vote for each candidate of a gist, "E is down" on a request in vain, "no, t2" on a
+  /// refusal that deposes, and "to all" on what a witness sends.
+  func drawWordsOfBackdrop(with placer: inout LabelPlacer, on canvas: inout Canvas) {
+    let requests = backdrop.compactMap { layout -> LabelPlacer.Request? in
       let arrow = layout.arrow
+      guard layout.reachesTarget || layout.cross != nil, let words = words(ofPale: arrow) else { return nil }
       return LabelPlacer.Request(
         message: arrow.message, kind: "",
         fan: Fan(source: arrow.target, start: story.from, messageClass: .yes, isLaden: false, only: nil),
-        words: ["late \(arrow.short)"],
+        words: [words],
         segment: layout.visible, half: 0.5, pieces: layout.pieces,
         group: .init(messageClass: .yes, type: arrow.type, traits: []), name: arrow.short, weight: .regular,
-        color: canvas.theme.yes, need: .never,
+        color: Pen(look(of: arrow), penWeight, theme: canvas.theme).color, need: .never,
         twins: .init(isBehind: false, type: arrow.type, contents: "", isDuplicate: false))
     }
+    let votes = backdrop.map(\.arrow).filter { story.showsGist && $0.messageClass == .yes }.map(\.message)
     for label in placer.place(requests, on: canvas).placed {
-      canvas.add(.text(label.text), Tag(.label, style: "late vote"), in: .text)
+      let style = votes.contains(label.message) ? Self.stylesOfPaleWords.vote : Self.stylesOfPaleWords.other
+      canvas.add(.text(label.text), Tag(.label, style: style), in: .text)
     }
+  }
+
+  private func words(ofPale arrow: Arrow) -> String? {
+    if arrow.isLost {
+      return arrow.messageClass == .ask ? "\(Wording.called(story.name(of: arrow.target, within: 10))) is down" : nil
+    }
+    if story.showsGist { return arrow.messageClass == .yes ? "late \(arrow.short)" : words(ofDeposing: arrow).last }
+    let alike = story.messages(leaving: arrow.departure).filter { ($0.type, $0.detail) == (arrow.type, arrow.detail) }
+    let isToAll = Set(alike.map(\.target) + [arrow.source]).count == story.timeline.nodes.count
+    return arrow.source == story.witness && isToAll ? "to all" : nil
   }
 
   /// Thin and pale, with the dash and the head of its kind; grey where colours tell values.
@@ -137,7 +152,16 @@ extension Canvas {
 
 extension Legend {
   /// "other “ready”"; in a gist "not needed for the quorum", and "sent to a node that is down".
+  /// That a node which is asked does answer has to be said where its line has had no room.
   static func backdropEntries(_ panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
+    let hasSilentNode = panels.contains { panel in
+      let asked = Set((panel.arrows + panel.backdrop).map(\.arrow.arrival))
+      return panel.clearedLines?.contains { $0.isAnswer && asked.contains($0.departure) } ?? false
+    }
+    return entries(ofPaleLinesIn: panels, on: canvas) + (hasSilentNode ? [.note("not every answer is drawn")] : [])
+  }
+
+  private static func entries(ofPaleLinesIn panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
     guard let panel = panels.first(where: { !$0.backdrop.isEmpty }) else { return [] }
     let (theme, lines) = (canvas.theme, panels.flatMap(\.backdrop))
     func entry(_ words: String, like line: ArrowLayout) -> Page.LegendEntry {
@@ -154,7 +178,8 @@ extension Legend {
     let lost = lines.first { $0.cross != nil && !isLossKnown }
     // "late yes" says it in place.
     let isSaid =
-      arriving.allSatisfy { $0.arrow.messageClass == .yes } && canvas.items.contains { $0.tag.style == "late vote" }
+      arriving.allSatisfy { $0.arrow.messageClass == .yes }
+      && canvas.items.contains { $0.tag.style == Panel.stylesOfPaleWords.vote }
     let sample = isSaid ? nil : arriving.first(where: \.reachesTarget) ?? arriving.first
     return [
       sample.map { entry(words(ofPale: arriving.map(\.arrow), in: panel.story), like: $0) },

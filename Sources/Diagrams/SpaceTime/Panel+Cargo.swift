@@ -1,6 +1,7 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 // What a message carries, as far as its label says so.
@@ -66,7 +67,7 @@ extension Panel {
   /// "no: t3 is newer", for a simulated refusal that deposes a leader by its own term; none for any other message.
   func words(ofDeposing arrow: Arrow) -> [String] {
     guard arrow.messageClass == .no, arrow.term.isKnown, !arrow.isLost, arrow.lie == nil, !story.facts.isImported,
-      story.deposes(arrow)
+      story.deposes(arrow), let lead = story.lead(endingWith: arrow), lead.term < arrow.term
     else { return [] }
     let term = story.dialect.short(arrow.term)
     return ["\(arrow.short): \(term) is newer", "\(arrow.short), \(term)"]
@@ -108,10 +109,10 @@ extension Panel {
     return isInGist && !arrow.detail.isEmpty && cargo(of: arrow) == arrow.detail ? arrow.detail : nil
   }
 
-  /// What its name does not say: its tally, why it is a refusal, or "to all" where it stands for more lines than are drawn; of a witness the subtitle says that.
+  /// What its name does not say: its tally, why it is a refusal, or "to all" where it stands for more lines than are drawn; beside a witness only where a remark tells of that broadcast.
   func qualifier(of arrow: Arrow) -> String? {
-    tally(of: arrow) ?? reason(ofSpentVote: arrow)
-      ?? (story.witness == nil && standsForBroadcast(arrow) ? "to all" : nil)
+    let isWanted = story.witness == nil || story.told.contains { $0.at == arrow.start && $0.node == arrow.source }
+    return tally(of: arrow) ?? reason(ofSpentVote: arrow) ?? (isWanted && standsForBroadcast(arrow) ? "to all" : nil)
   }
 
   /// Below words that have had no room for it: their ``qualifier(of:)``, and once in a round "commit 1".
@@ -147,6 +148,20 @@ extension Panel {
         ? "tally of \(arrow.messageClass.word)"
         : news != nil ? "news of a commit" : arrow.isAnswer ? "reason" : "to all"
       canvas.add(.text(legible(text, canvas.theme)), Tag(.label, style: style), in: .text)
+    }
+  }
+
+  /// "4 of 7" alone, on the answers that complete a quorum and have had no room for their names.
+  func drawBareTallies(of unnamed: [LabelPlacer.Request], with placer: inout LabelPlacer, on canvas: inout Canvas) {
+    for var request in unnamed {
+      guard let arrow = arrows.first(where: { $0.arrow.message == request.message })?.arrow,
+        let tally = tally(of: arrow)
+      else { continue }
+      (request.words, request.secondLine, request.twins) = ([tally], nil, nil)
+      for label in placer.place([request], on: canvas).placed {
+        let tag = Tag(.label, message: arrow.message, style: "tally of \(arrow.messageClass.word)")
+        canvas.add(.text(legible(label.text, canvas.theme)), tag, in: .text)
+      }
     }
   }
 

@@ -29,7 +29,8 @@ extension Panel {
       ? drawn.count == 1
         || story.showsGist && drawn.count < sent.count { $0.fate == .received }
           && (isLabelledGist && axes.hasManyLanes && !story.isDuel
-            || asks.contains { $0.count == 1 && $0[0].term == arrow.term })
+            || story.facts.transaction.map { $0.manager != arrow.source } == true
+            || asks.contains { $0[0].term == arrow.term && ($0.count == 1 || $0[0].source != arrow.source) })
       : drawn.count < sent.count { $0.fate == .received && axes.lanes.contains($0.target) }
     let pale = (backdrop.map(\.arrow) + stubs.map(\.arrow)).count(where: isAlike)
     let isWhole = drawn.count + pale >= sent.count { $0.fate == .received && axes.lanes.contains($0.target) }
@@ -164,7 +165,9 @@ extension Panel {
   }
 
   private func count(by kind: (Arrow) -> some Hashable, labelledIn items: [Item]) -> (labelled: Int, all: Int) {
-    let named = Set(items.compactMap { $0.tag.kind == .label ? $0.tag.message : nil })
+    // A bare tally names nothing.
+    let named = Set(
+      items.filter { $0.tag.kind == .label && $0.tag.style?.hasPrefix("tally") != true }.compactMap(\.tag.message))
     let seen = arrows.filter { $0.visible.length > 16 }.map(\.arrow)
     return (Set(seen.filter { named.contains($0.message) }.map(kind)).count, Set(seen.map(kind)).count)
   }

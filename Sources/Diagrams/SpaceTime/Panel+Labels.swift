@@ -98,10 +98,12 @@ extension Panel {
     // In a story every message has the first claim to its words.
     if !isStory { drawTimeouts(with: &placer, on: &canvas) }
     if style.labels == .none { return [] }
-    let result = placer.place(requests(canvas.theme), on: canvas)
+    let requests = requests(canvas.theme)
+    let result = placer.place(requests, on: canvas)
     drawWordsAtCrosses(of: result.dropped, with: &placer, on: &canvas)
     drawSecondLines(below: result.placed, with: &placer, on: &canvas)
-    drawWordsOfLateVotes(with: &placer, on: &canvas)
+    drawBareTallies(of: requests.filter { result.dropped.contains($0.message) }, with: &placer, on: &canvas)
+    drawWordsOfBackdrop(with: &placer, on: &canvas)
     if isStory { drawTimeouts(with: &placer, on: &canvas) }
     for placement in result.placed {
       // What it brings does not say what a message is called.
@@ -166,50 +168,9 @@ extension Panel {
   }
 
   /// Whether it is the answer to a read, which says what was read, or that nothing was.
-  private func answersRead(_ mark: MarkLayout) -> Bool {
+  func answersRead(_ mark: MarkLayout) -> Bool {
     [.response(succeeded: true), .response(succeeded: false)].contains(mark.kind)
       && isRead(answeredAt: mark.at)
-  }
-
-  private func drawWords(of mark: MarkLayout, with placer: inout LabelPlacer, on canvas: inout Canvas) {
-    let (words, theme) = (words(of: mark), canvas.theme)
-    let color =
-      isDissent(mark)
-      ? theme.ink : isStale(mark) ? theme.fail : isUnwanted(mark) ? theme.muted : self.color(of: mark.kind, theme)
-    guard !words.isEmpty else { return }
-    let isLeading = story.showsGist && axes.orientation == .right && mark.kind == .request
-    // Above the answer to an earlier request, a command would seem to be acknowledged.
-    let rivals = marks.filter {
-      axes.orientation == .right && mark.kind == .request && $0.kind != .request && $0.outside != nil
-        && $0.node == mark.node && $0.at < mark.at
-    }.map(\.rect)
-    var text = placer.place(
-      beside: mark.rect, words, weight: .semibold, color: color, isLeading: isLeading, rivals: rivals, on: canvas)
-    // What a read answers may be the whole point.
-    let isNeeded =
-      story.showsGist ? axes.orientation == .right || mark.kind == .commit : story.showsChains && answersRead(mark)
-    if text == nil, isNeeded {
-      text = placer.place(near: mark.rect, words, color: color, rivals: rivals, on: canvas)
-    }
-    // A broad pill pushes the arrow of a client towards the axis: its words stand beyond the pill, or the first of them alone.
-    if text == nil, mark.kind == .request, story.showsHoldings, axes.orientation == .down,
-      let pill = pills.lazy.compactMap(\.rect).first(where: { $0.inset(by: -9).contains(mark.point) })
-    {
-      let verb = [String(words[0].prefix { $0 != " " })]
-      text =
-        placer.place(near: pill, words, color: color, on: canvas)
-        ?? placer.place(near: mark.rect, words + verb, color: color, on: canvas)
-    }
-    var lines = [text].compactMap(\.self)
-    // Between close lanes, what a remark or a client is about may still have room on two lines.
-    if lines.isEmpty, axes.orientation == .down, story.sparesCrowds,
-      mark.isMilestone && isTold(mark) || mark.kind == .request
-    {
-      lines = placer.place(stacked: words[0], beside: mark.rect, color: color, on: canvas)
-    }
-    for line in lines {
-      canvas.add(.text(legible(line, canvas.theme)), Tag(.label, node: story.timeline.name(mark.node)), in: .text)
-    }
   }
 
   /// The text in ink where it stands on the tint of a message.
@@ -368,7 +329,7 @@ extension Panel {
 
   /// All that words must not cover, and these `marks`.
   func obstacles(_ marks: [Rect]) -> LabelPlacer.Obstacles {
-    var obstacles = LabelPlacer.Obstacles()
+    var obstacles = LabelPlacer.Obstacles(mayCoverFaintLines: clearedLines == nil)
     for layout in arrows {
       let arrow = layout.arrow
       let half = pen(for: layout, .light).width / 2

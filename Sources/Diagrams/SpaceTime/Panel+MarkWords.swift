@@ -1,11 +1,68 @@
 import Dialects
 import Facts
+import Scenes
 import Telling
 import Timelines
 
 // Words at the marks of clients, commits and decisions.
 
 extension Panel {
+  func drawWords(of mark: MarkLayout, with placer: inout LabelPlacer, on canvas: inout Canvas) {
+    let (words, theme) = (words(of: mark), canvas.theme)
+    let color =
+      isDissent(mark)
+      ? theme.ink : isStale(mark) ? theme.fail : isUnwanted(mark) ? theme.muted : self.color(of: mark.kind, theme)
+    guard !words.isEmpty else { return }
+    let isLeading = story.showsGist && axes.orientation == .right && mark.kind == .request
+    // Above the answer to an earlier request, a command would seem to be acknowledged.
+    let rivals = marks.filter {
+      axes.orientation == .right && mark.kind == .request && $0.kind != .request && $0.outside != nil
+        && $0.node == mark.node && $0.at < mark.at
+    }.map(\.rect)
+    var text =
+      side(ofAnswer: mark).flatMap {
+        placer.place(beside: mark.rect, words, weight: .semibold, color: color, towards: $0, on: canvas)
+      }
+      ?? placer.place(
+        beside: mark.rect, words, weight: .semibold, color: color, isLeading: isLeading, rivals: rivals, on: canvas)
+    // What a read answers may be the whole point.
+    let isNeeded =
+      story.showsGist ? axes.orientation == .right || mark.kind == .commit : story.showsChains && answersRead(mark)
+    if text == nil, isNeeded {
+      text = placer.place(near: mark.rect, words, color: color, rivals: rivals, on: canvas)
+    }
+    // A broad pill pushes the arrow of a client towards the axis: its words stand beyond the pill, or the first of them alone.
+    if text == nil, mark.kind == .request, story.showsHoldings, axes.orientation == .down,
+      let pill = pills.lazy.compactMap(\.rect).first(where: { $0.inset(by: -9).contains(mark.point) })
+    {
+      let verb = [String(words[0].prefix { $0 != " " })]
+      text =
+        placer.place(near: pill, words, color: color, on: canvas)
+        ?? placer.place(near: mark.rect, words + verb, color: color, on: canvas)
+    }
+    var lines = [text].compactMap(\.self)
+    // Between close lanes, what a remark or a client is about may still have room on two lines.
+    if lines.isEmpty, axes.orientation == .down, story.sparesCrowds,
+      mark.isMilestone && isTold(mark) || mark.kind == .request
+    {
+      lines = placer.place(stacked: words[0], beside: mark.rect, color: color, on: canvas)
+    }
+    for line in lines {
+      canvas.add(.text(legible(line, canvas.theme)), Tag(.label, node: story.timeline.name(mark.node)), in: .text)
+    }
+  }
+
+  /// Where the words of an answer to a client are best read as its own; nil where any side will do. Of a transaction, in a story: below its arrow, since beyond the lane
+  /// they would be taken for those of the decision. Soon after another refusal: behind it.
+  private func side(ofAnswer mark: MarkLayout) -> Point? {
+    guard mark.kind != .request, let outside = mark.outside else { return nil }
+    if axes.orientation == .down { return story.hasTwoPhases ? Point(outside.x < mark.point.x ? -1 : 1, 1) : nil }
+    let followsAnother = marks.contains {
+      ($0.kind, $0.node) == (.response(succeeded: false), mark.node) && (1..<120).contains(mark.point.x - $0.point.x)
+    }
+    return followsAnother && style.labels == .all ? Point(1, 0) : nil
+  }
+
   /// The words of a mark; in a gist "try 2: x+=1" before those of a request that a client makes more than once.
   func words(of mark: MarkLayout) -> [String] {
     guard let first = mark.words.first, !stageSays(mark) else { return [] }
@@ -17,6 +74,11 @@ extension Panel {
     // The answer to the client and the broadcast of that step both say what is decided.
     if story.hub != nil, mark.kind == .decision, marks.contains(where: { $0.outside != nil && $0.at == mark.at }) {
       return []
+    }
+    // So does the bare word of a commit, beside messages of that name.
+    if story.witness != nil, mark.kind == .commit { return [first] }
+    if story.hasTwoPhases, axes.orientation == .down, mark.kind == .response(succeeded: true) {
+      return mark.words + ["ok"]
     }
     guard story.showsGist else { return words(ofAnswer: mark, saying: first) + mark.words }
     // Between the close lanes of a story one word is better than none.

@@ -31,6 +31,12 @@ extension Panel {
     return Array(Set(rounds + (deposing + unheard).filter(mayBePale) + futile)).inOrderOfSending
   }
 
+  /// Whether a cell stands where it arrives.
+  func bringsCell(_ request: Arrow) -> Bool {
+    let place = axes.time.position(request.end)
+    return pills.contains { $0.isEntry && $0.node == request.target && abs($0.changes[0] - place) < 0.01 }
+  }
+
   /// A candidate cannot know who is down, and asks that node too. In a story without losses, where that is one line and crosses nothing.
   private func requestToFallen(of steps: [NodeStep], beside drawn: [Arrow], _ knots: Knots) -> [Arrow] {
     guard axes.orientation == .down, !drawn.contains(where: \.isLost) else { return [] }
@@ -51,10 +57,7 @@ extension Panel {
       if story.isGreeting(line), line.detail.isEmpty {
         return requests.count { !drawn.contains($0) } > Self.mostPaleRequests ? [] : requests
       }
-      return requests.filter { request in
-        let place = axes.time.position(request.end)
-        return pills.contains { $0.isEntry && $0.node == request.target && abs($0.changes[0] - place) < 0.01 }
-      }
+      return requests.filter(bringsCell)
     }
     // Who has got an entry twice may be counted by its other answer.
     let counted = drawn.filter {

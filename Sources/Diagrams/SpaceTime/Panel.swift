@@ -43,6 +43,9 @@ struct Panel {
     /// Whether its lanes have to stand level with those of a panel beside it.
     var sharesLanes = false
 
+    /// From its last lane to its axis, where that has to be level with the axis of a panel beside it.
+    var roomBelow: Double?
+
     /// Tells its axis from that of a panel beside it.
     var axisName: String?
 
@@ -111,7 +114,9 @@ struct Panel {
   /// Where a liar has sent out two values and every line carries one: that of all lines but the odd ones. They then share a colour too.
   let usualValue: String?
   /// The pale lines behind key messages.
-  private(set) var backdrop: [ArrowLayout] = []
+  var backdrop: [ArrowLayout] = []
+  /// Those that have given way to words and signs; nil as long as that has not been tried, and words may still stand on them.
+  var clearedLines: [Arrow]?
   /// Whether a leader's empty rounds are paler than the rest: among many lanes, in an overview or beside rounds that carry something.
   let hasBackground: Bool
   /// By message: "6 of 8" for the last of those that a remark counts, among key messages.
@@ -175,6 +180,7 @@ struct Panel {
     if axes.orientation == .right, style.isOverview, !story.showsChains, !story.showsDecisive {
       layouts = layouter.bundled(layouts)
     }
+    if story.isDistilled, style.labels == .all { layouts = story.withConsentsOnTop(layouts) }
     self.arrows = style.isOverview ? layouts : ArrowLayout.bridged(layouts)
     let begin = axes.time.windows.first?.from ?? story.from
     earlyArrivals = arrows.filter { $0.wait > .zero && $0.landing < begin && begin <= $0.end }

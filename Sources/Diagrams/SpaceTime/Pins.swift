@@ -35,7 +35,9 @@ private struct Pins {
   private var pins: [Pin] = []
   /// The discs that have no pin.
   private(set) var rest: [Discs.Disc] = []
-  /// From the row above the plot to the events of those.
+  /// Those whose pin lies on a ribbon.
+  private(set) var onRibbons: [Discs.Disc] = []
+  /// From the row above the plot to the events of the ``rest``.
   private var plumbLines: [Segment] = []
 
   private static let radius = Metrics.calloutRadius
@@ -68,7 +70,7 @@ private struct Pins {
 
   private mutating func place(_ discs: [Discs.Disc], on panel: Panel, among obstacles: LabelPlacer.Obstacles) {
     var obstacles = obstacles
-    (pins, rest, plumbLines) = ([], [], [])
+    (pins, rest, onRibbons, plumbLines) = ([], [], [], [])
     // Like a pill, a disc may stand a little beyond the ends of the plot.
     let area = Rect(minX: panel.area.minX - 8, minY: panel.area.minY, maxX: panel.area.maxX + 4, maxY: panel.area.maxY)
     for disc in discs {
@@ -91,6 +93,7 @@ private struct Pins {
         continue
       }
       pins.append(places[best])
+      if places[best].stem == nil, obstacles.isRibbon(at: places[best].centre, axes) { onRibbons.append(disc) }
       obstacles.texts.insert([Self.box(of: places[best])])
     }
   }
@@ -203,7 +206,9 @@ private struct Pins {
     }
     let solids = obstacles.solids.near(reach).filter { pin.stem != nil || !bears($0.bounds) }
     let texts = obstacles.texts.near(reach)
-    let lines = obstacles.messages.near(reach).map(\.segment) + obstacles.heads.near(reach).map(\.segment)
+    let lines =
+      (obstacles.messages.near(reach) + obstacles.faintLines.near(reach)).map(\.segment)
+      + obstacles.heads.near(reach).map(\.segment)
     let distances = lines.map { $0.distance(to: pin.centre) - radius }
     guard area.inset(by: radius - 4).contains(pin.centre),
       distances.allSatisfy({ $0 >= (pin.stem == nil ? Self.halo : air + 1) }),
@@ -242,6 +247,23 @@ private struct Pins {
   private static let worthOfLevel = 20.0
 }
 
+extension Canvas {
+  /// In the order of the alphabet.
+  fileprivate func labels(without others: [String]) -> [String] {
+    items.compactMap { if case .text(let text) = $0.shape, $0.tag.kind == .label { text.string } else { nil } }
+      .filter { !others.contains($0) }.sorted()
+  }
+}
+
+extension LabelPlacer.Obstacles {
+  /// Whether something broader than the line of a lane lies there.
+  fileprivate func isRibbon(at point: Point, _ axes: Axes) -> Bool {
+    solids.near(Rect(center: point, width: 1, height: 1)).map(\.bounds).contains {
+      $0.contains(point) && axes.across(Point($0.width, $0.height)) >= 2
+    }
+  }
+}
+
 extension Panel {
   /// Draws the panel and the discs of its remarks: as ``Pins``, or else at its edge.
   ///
@@ -256,13 +278,16 @@ extension Panel {
     let row = drawRow(discs, &trial)
     draw(on: &canvas, avoiding: boxes + row)
     var pins = Pins(discs, on: self, avoiding: boxes, on: canvas) { drawRow($0, &trial) }
-    // Where words have taken all room from a disc, it chooses before them.
-    let wishes = Pins(pins.rest, on: self, avoiding: boxes, on: bare) { _ in [] }.boxes
+    // Where words have taken all room from a disc, it chooses before them; one that has a poor place, only if that costs no words but those of a commit.
+    let wishes = Pins(pins.rest + pins.onRibbons, on: self, avoiding: boxes, on: bare) { _ in [] }.boxes
     if !wishes.isEmpty {
       var again = bare
       draw(on: &again, avoiding: boxes + row + wishes)
       let others = Pins(discs, on: self, avoiding: boxes, on: again) { drawRow($0, &trial) }
-      if others.rest.count < pins.rest.count { (canvas, pins) = (again, others) }
+      let commits = marks.filter { $0.kind == .commit }.flatMap(words)
+      let keepsWords = canvas.labels(without: commits) == again.labels(without: commits)
+      let isBetter = others.rest.count == pins.rest.count && others.onRibbons.count < pins.onRibbons.count && keepsWords
+      if others.rest.count < pins.rest.count || isBetter { (canvas, pins) = (again, others) }
     }
     _ = drawRow(pins.rest, &canvas)
     pins.draw(page, on: &canvas)

@@ -208,7 +208,7 @@ struct RightFrame {
         canvas: canvas)
       axes = LaneSpacing(of: even).eased ?? axes
     }
-    let bottom = (axes.positions.last ?? y) + roomBelow(for: discs) + roomOfBystanders.below
+    let bottom = (axes.positions.last ?? y) + (style.roomBelow ?? roomBelow(for: discs)) + roomOfBystanders.below
     for shade in shades {
       let rect = Rect(minX: time.position(shade.from), minY: top + 2, maxX: time.position(shade.to), maxY: bottom)
       canvas.fill(.rect(rect), canvas.theme.panel, Tag(.panel, style: "enlarged below"), in: .ground)
@@ -233,6 +233,7 @@ struct RightFrame {
         panel = full
       }
     }
+    panel = panel.withClearBackdrop(on: canvas)
     drawNames(axes, on: &canvas)
     panel.shadeWitness(from: 10, on: &canvas)
     var boxes = (ticks?.draw(on: panel, &canvas) ?? []) + (client?.draw(above: panel, on: &canvas) ?? [])

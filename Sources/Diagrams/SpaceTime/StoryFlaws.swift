@@ -12,7 +12,9 @@ enum StoryFlaws {
   /// What the flaws of a scene cost together; a single message without words costs 2. O(messages²).
   static func cost(of panels: [Panel], in scene: Scene) -> Double {
     let ofAll = displacement(in: scene) / 12 + (fallsWell(panels, in: scene) ? 0 : 20)
-    return panels.reduce(ofAll) { $0 + cost(ofLinesIn: $1) + cost(ofWordsIn: $1, scene.items) }
+    return panels.reduce(ofAll) {
+      $0 + cost(ofLinesIn: $1) + cost(ofWordsIn: $1, scene.items) + 1.5 * Double($1.clearedLines?.count ?? 0)
+    }
   }
 
   /// Whether a story of many messages falls at 15° to 25°, and has words on every broadcast; true of one with few.
@@ -59,6 +61,7 @@ enum StoryFlaws {
     }
     return Double(10 * panel.broadcasts(unlabelledIn: items) + 2 * (fans.all - fans.labelled) + max(silentMarks, 0))
       + 0.7 * Double(bare) + 6 * Double(panel.qualifiers(missingIn: labels)) + 10 * Double(riddles)
+      + (panel.namesEveryType(in: items) ? 0 : 10)
   }
 
   /// The pixels by which remarks stand off their instants, and a line more for each tie that is bent.

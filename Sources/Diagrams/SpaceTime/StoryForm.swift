@@ -128,7 +128,7 @@ struct StoryForm {
         $0.namesEveryType(in: scene.items) && $0.broadcasts(unlabelledIn: scene.items) == 0
       }
       if plan.order.count > SpaceTimeFigure.mostStoryLanes
-        || isNamed && story.isDistilled && story.timeline.nodes.count > 5
+        || isNamed && story.isDistilled && story.timeline.nodes.count > 4
       {
         return isNamed
       }
@@ -305,8 +305,8 @@ struct StoryForm {
     let panels = ([even] + [other].compactMap(\.self)).map(plain)
     guard budget.isInfinite || panels.contains(where: { StoryFlaws.cost(ofLinesIn: $0) < budget }) else { return nil }
     // Some lanes have moved closer, which must not cost many words.
-    guard let other, other.letters(on: canvas) * 6 >= even.letters(on: canvas) * 5 else { return panels[0] }
-    return panels[1]
+    let isEased = other.map { $0.letters(on: canvas) * 6 >= even.letters(on: canvas) * 5 } ?? false
+    return panels[isEased ? 1 : 0].withClearBackdrop(on: canvas)
   }
 
   /// What the first of many lanes, or that of a transaction, moves to the right, so that the words of its clients have room beside the axis.

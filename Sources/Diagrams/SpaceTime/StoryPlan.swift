@@ -295,6 +295,9 @@ struct StoryPlan {
       let returns = run.showsIncidents ? run.facts.outages.filter { !$0.stretch.isOpen }.map(\.stretch.to) : []
       anchors += returns.filter(run.contains).flatMap { [$0 - room, $0 + room] }
     }
+    // The answer to the client of a transaction leaves at the very end, and its words stand below it.
+    let answers = run.hasTwoPhases ? run.facts.requests.compactMap(\.answered?.at) : []
+    anchors += answers.map { min($0 + Elapsed(microseconds: run.typicalLatency.microseconds / 3), run.to) }
     anchors = Array(Set(anchors)).sorted().filter(run.contains)
     if run.showsGist { anchors = withoutSlivers(anchors, in: run, arrows) }
     let lastAnchor = anchors.last ?? run.from

@@ -291,6 +291,7 @@ struct ZoomPanel {
         witness: zoom.witness, backdrop: zoom.backdrop,
         sharesLanes: zooms.count > 1, axisName: index == 0 ? nil : "enlargement \(index + 1)",
         setsOffCrashes: setsOffCrashes, terms: zoom.terms, abdication: zoom.abdication)
+      style.roomBelow = zip(zooms, discs).map { $0.frame.roomBelow(for: $1) }.max()
       if zoom.part.isChronicle {
         (style.ribbon, style.isOverview, style.labels, style.terms) = (TextureForm.ribbon, true, .none, .none)
       }
