@@ -128,10 +128,9 @@ struct DecisiveMomentTests: SpaceTimeCases {
     var count = 0
     for (_, scene, call) in try pictures(of: "paxos-basic", seeds: 6) {
       let styles = Set(scene.items.compactMap(\.tag.style))
-      guard styles.contains("tally of yes"), !styles.contains("tally of ok"),
-        !labels(of: scene).contains(where: { $0.words.contains(": ") })
-      else { continue }
-      #expect(scene.saysWhole("completes the quorum"), "\(call)")
+      guard styles.contains("tally of yes") else { continue }
+      let hasOwn = styles.contains("tally of ok") || labels(of: scene).contains { $0.words.contains(": ") }
+      #expect(hasOwn || scene.saysWhole("completes the quorum"), "\(call)")
       count += 1
     }
     #expect(count > 0)

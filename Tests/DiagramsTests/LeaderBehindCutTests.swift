@@ -100,7 +100,8 @@ struct LeaderBehindCutTests: SpaceTimeCases {
           event.kind == .append && run.name(event.node) == tag.node
             && (receipts.isEmpty || receipts.contains { $0.time == event.time })
         }
-        #expect(stored.contains { run.text(run.entries[$0.entry].value) == text.string }, "\(call): \(text.string)")
+        let command = String(text.string.trimmingPrefix("has "))
+        #expect(stored.contains { run.text(run.entries[$0.entry].value) == command }, "\(call): \(text.string)")
         #expect(scene.saysWhole("stored in its log"), "\(call)")
         seen += 1
       }

@@ -29,14 +29,16 @@ struct NoLooseEndTests: SpaceTimeCases {
   }
 
   @Test(arguments: ["raft-election", "raft-replication", "paxos-basic", "multi-paxos-steady"])
-  func `a node that is seen to be asked is seen to answer`(name: String) throws {
-    var (spared, mute) = (0, [String]())
+  func `a node that is seen to be asked is seen to answer, or the legend says that some are not`(name: String) throws {
+    var (spared, seen, mute) = (0, 0, [String]())
     for (run, scene, call) in try pictures(of: name, seeds: 3) {
       let undrawn = Set(consents(of: run, drawn: drawn(in: scene))).subtracting(drawn(in: scene))
       spared += undrawn.count
+      seen += undrawn.intersection(pale(in: scene)).count
+      guard !scene.saysWhole("not every answer is drawn") else { continue }
       mute += undrawn.subtracting(pale(in: scene)).map { "\(call): m\($0)" }
     }
-    #expect(spared > 5)
+    #expect(spared > 5 && seen * 5 >= spared, "\(seen) of \(spared)")
     // One that would run through the lines of a rival has no room.
     #expect(mute.count * 10 <= spared, "\(mute)")
   }
