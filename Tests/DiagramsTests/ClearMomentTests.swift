@@ -48,10 +48,10 @@ struct ClearMomentTests: SpaceTimeCases {
     }
   }
 
-  @Test func `among six nodes and more, a story of Zab has no line between two that only follow`() throws {
+  @Test func `among five nodes and more, a story of Zab has no line between two that only follow`() throws {
     var stories = 0
     for (run, scene, call) in try pictures(of: "zab-leader-crash", seeds: 6)
-    where run.nodes.count > 5 && runsDown(scene) {
+    where runsDown(scene) {
       stories += 1
       let leaders = RunFacts(of: run, in: library).leaderships.map(\.node)
       let messages = drawn(in: scene).map { run.message(MessageID($0)) }

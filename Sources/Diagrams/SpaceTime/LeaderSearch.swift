@@ -13,17 +13,15 @@ struct LeaderSearch {
   private let told: Set<Instant>
 
   /// Among fewer nodes every line that changes one has room.
-  private static let leastNodes = (toAdd: 5, toSpare: 6)
+  private static let leastNodes = 5
 
   /// Nil among few nodes, and where none begins to look with a word that is no request for a vote.
   init?(in story: DrawnRun, _ causality: Causality) {
     let steps = story.localEvents.lazy.map(\.event).filter { $0.kind == .state && $0.role == .preCandidate }.map(\.step)
     starts = Set(steps.filter { causality.sent[$0]?.first?.messageClass == .other })
-    guard story.timeline.nodes.count >= Self.leastNodes.toAdd, !starts.isEmpty else { return nil }
+    guard story.timeline.nodes.count >= Self.leastNodes, !starts.isEmpty else { return nil }
     (self.story, self.causality, told) = (story, causality, Set(story.caption.callouts.map(\.at)))
   }
-
-  private var maySpare: Bool { story.timeline.nodes.count >= Self.leastNodes.toSpare }
 
   /// For each leader, the first messages to it that say what it has said as it began to look; as many as make a majority with it.
   var endorsements: [Arrow] {
@@ -48,7 +46,6 @@ struct LeaderSearch {
 
   /// The messages of the type with which nodes look: all but the first word of those who ever lead, losses by chance, and what a remark tells of.
   var canvass: [Arrow] {
-    guard maySpare else { return [] }
     let (types, leaders) = (
       Set(starts.compactMap { causality.sent[$0]?.first?.type }), story.facts.leaderships.map(\.node)
     )
@@ -61,7 +58,6 @@ struct LeaderSearch {
   /// How nodes join a candidate that has begun without them: their word, the request that they get for it, and their answer. Not where
   /// that, or an acknowledgement of theirs among the `kept` messages, is counted.
   func stragglers(beside kept: Set<Int>) -> [Arrow] {
-    guard maySpare else { return [] }
     let acknowledgements = story.arrows.filter { $0.messageClass == .ok && kept.contains($0.message) }
     let requests = story.arrows.filter { $0.messageClass == .ask && !causality.changes.contains($0.departure) }
     return requests.flatMap { request -> [Arrow] in

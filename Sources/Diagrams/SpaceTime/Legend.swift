@@ -218,6 +218,7 @@ enum Legend {
       entries.append(dashEntry("assumed", [1.5, 3], theme))
     }
     return entries + (panels.first?.story.stamps?.legend(of: panels, on: canvas) ?? []) + canvas.nameKey
+      + clearingEntries(panels)
   }
 
   private static func termEntry(

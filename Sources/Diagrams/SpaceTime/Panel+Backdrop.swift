@@ -152,16 +152,7 @@ extension Canvas {
 
 extension Legend {
   /// "other “ready”"; in a gist "not needed for the quorum", and "sent to a node that is down".
-  /// That a node which is asked does answer has to be said where its line has had no room.
   static func backdropEntries(_ panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
-    let hasSilentNode = panels.contains { panel in
-      let asked = Set((panel.arrows + panel.backdrop).map(\.arrow.arrival))
-      return panel.clearedLines?.contains { $0.isAnswer && asked.contains($0.departure) } ?? false
-    }
-    return entries(ofPaleLinesIn: panels, on: canvas) + (hasSilentNode ? [.note("not every answer is drawn")] : [])
-  }
-
-  private static func entries(ofPaleLinesIn panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
     guard let panel = panels.first(where: { !$0.backdrop.isEmpty }) else { return [] }
     let (theme, lines) = (canvas.theme, panels.flatMap(\.backdrop))
     func entry(_ words: String, like line: ArrowLayout) -> Page.LegendEntry {
