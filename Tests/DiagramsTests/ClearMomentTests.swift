@@ -159,10 +159,8 @@ struct ClearMomentTests: SpaceTimeCases {
       events: [{at: 293ms, crash: leader}]
       """
     let above = overview(of: try scene(run(written: text, seed: 979)))
-    #expect(
-      !words(in: above) { $0.kind == .roleWord }.contains {
-        $0.hasSuffix("1 of 7 votes") || $0.hasSuffix("2 of 7 votes")
-      })
+    // E has one vote in t2, and three in t3.
+    #expect(Set(words(in: above) { $0.kind == .roleWord && $0.node == "E" }) == ["candidate"])
   }
 
   @Test func `a split vote of which an overview draws no line has its tallies in the ribbons`() throws {
