@@ -115,20 +115,25 @@ package struct Segment: Hashable, Sendable {
 extension Segment {
   /// How much of it lies in `box`.
   package func length(inside box: Rect) -> Double {
+    fractions(inside: box).map { ($0.upperBound - $0.lowerBound) * length } ?? 0
+  }
+
+  /// The part of it that lies in `box`, from 0 at its start to 1 at its end; nil where none does.
+  package func fractions(inside box: Rect) -> ClosedRange<Double>? {
     var (from, to) = (0.0, 1.0)
     let step = end - start
     for (place, way, low, high) in [
       (start.x, step.x, box.minX, box.maxX), (start.y, step.y, box.minY, box.maxY),
     ] {
       guard way != 0 else {
-        if place < low || place > high { return 0 }
+        if place < low || place > high { return nil }
         continue
       }
       let (first, second) = ((low - place) / way, (high - place) / way)
       from = max(from, min(first, second))
       to = min(to, max(first, second))
     }
-    return max(0, to - from) * length
+    return from < to ? from...to : nil
   }
 }
 

@@ -58,6 +58,11 @@ struct TickStep {
     return TickStep(steps: microseconds)
   }
 
+  /// The same steps in milliseconds, as in an enlargement below, where these have no more than four digits by `end`.
+  func inMilliseconds(upTo end: Instant) -> TickStep {
+    unit == "s" && end < .seconds(10) ? TickStep(microseconds: microseconds, inMilliseconds: true) : self
+  }
+
   /// The same steps in seconds, as an axis of all the time up to `end` would have them.
   func shortened(upTo end: Instant) -> TickStep {
     unit == "ms" && microseconds >= 10_000 && end > .seconds(3) ? TickStep(inSeconds: microseconds) : self

@@ -69,6 +69,11 @@ enum SpaceTimeFigure {
       guard isStrip(overview) else { return TextureForm(shorter ?? overview, in: story).scene(canvas) }
       return StripForm(shorter.flatMap { isStrip($0) ? $0 : nil } ?? overview, in: story).scene(canvas)
     }
+    if mayTrim, options.nodes.isEmpty, let run = Duel(in: story)?.run,
+      let form = StripForm(duelOf: Overview(run, options, canvas), in: story)
+    {
+      return form.scene(canvas)
+    }
     if isWhole, let form = ChaptersForm(overview, in: story) { return form.scene(canvas) }
     let later =
       mayTrim

@@ -55,5 +55,5 @@ principles:
   steps:
     split: "If the sender lies, nothing need be delivered: honest nodes only have to agree."
   counts:
-    echo: It takes so many echoes that, with {liars}, no two values both get them.
+    echo: With {liars}, no second value can get as many echoes.
     ready: With {liars}, most of these are honest, and make all others ready too.

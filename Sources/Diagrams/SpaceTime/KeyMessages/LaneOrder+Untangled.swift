@@ -66,11 +66,13 @@ extension LaneOrder {
     }
   }
 
-  private static func improved(_ order: [NodeID], _ tangle: Tangle) -> (order: [NodeID], cost: Double) {
+  private static func improved(_ order: [NodeID], _ tangle: Tangle, where isAllowed: ([NodeID]) -> Bool = { _ in true })
+    -> (order: [NodeID], cost: Double)
+  {
     var best = (order: order, cost: tangle.cost(of: order))
     for _ in 0..<2 * order.count {
       let before = best
-      for candidate in neighbours(of: before.order) {
+      for candidate in neighbours(of: before.order) where isAllowed(candidate) {
         let cost = tangle.cost(of: candidate)
         if cost < best.cost { best = (candidate, cost) }
       }
@@ -243,6 +245,20 @@ private struct Tangle {
 extension LaneOrder {
   /// The best order for a plot whose lanes stand at equal distances.
   static func evenlyUntangled(_ lanes: [NodeID], for arrows: [Arrow], in story: DrawnRun) -> [NodeID] {
-    choices(for: story, lanes, arrows: arrows, votes: .init(crossing: 3, ribbon: 8, merging: 10), isEven: true)[0].order
+    choices(for: story, lanes, arrows: arrows, votes: votesBetweenEvenLanes, isEven: true)[0].order
   }
+
+  /// The best order that is found in which those of `lanes` that are among `others` stand as they do there.
+  static func evenlyUntangled(_ lanes: [NodeID], for arrows: [Arrow], in story: DrawnRun, keeping others: [NodeID])
+    -> [NodeID]
+  {
+    let kept = others.filter(lanes.contains)
+    var queue = kept[...]
+    let start = lanes.map { kept.contains($0) ? queue.removeFirst() : $0 }
+    var tangle = Tangle(arrows, given: start, in: story, votes: votesBetweenEvenLanes)
+    tangle.hubs = []
+    return improved(start, tangle) { $0.filter(kept.contains) == kept }.order
+  }
+
+  private static let votesBetweenEvenLanes = VoteCosts(crossing: 3, ribbon: 8, merging: 10)
 }

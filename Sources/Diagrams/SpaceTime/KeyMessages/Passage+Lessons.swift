@@ -38,9 +38,18 @@ extension Passage {
     func isLate(_ promise: Arrow) -> Bool {
       story.facts.leaderships.contains { $0.node == promise.target && $0.stretch.from < promise.end }
     }
+    // A line between the rivals passes the acceptor halfway, and would seem to begin where another one ends.
+    func grazes(_ line: Arrow, _ tale: [Arrow]) -> Bool {
+      let halfway = line.start + Elapsed(microseconds: (line.end - line.start).microseconds / 2)
+      return tale.contains {
+        !$0.isAnswer && abs(($0.end - halfway).microseconds) * 7 < story.typicalLatency.microseconds
+      }
+    }
+    let firstReport = arrived.first { $0.messageClass == .yes && !$0.detail.isEmpty && rivals.contains($0.source) }
     func worth(_ tale: [Arrow]) -> Int {
       let promises = tale.filter { $0.messageClass == .yes }
       return tale.count + promises.count(where: story.bringsAbout) - 4 * promises.count(where: isLate)
+        - (firstReport.map { grazes($0, tale) } == true ? 2 : 0)
     }
     guard let tale = tales.max(by: { worth($0) < worth($1) }), let end = tale.map(\.end).max() else { return nil }
     let outbidding = arrived.filter { $0.end <= end && rivals.contains($0.source) && story.endsLead($0) }
@@ -51,7 +60,9 @@ extension Passage {
     // The next ballot has the lines that end a ribbon and bring a pill, unless they would cross that report.
     let witnesses = tale.map(\.target).filter { !rivals.contains($0) }
     let asks = arrived.filter { $0.messageClass == .ask && $0.end <= end && witnesses.contains($0.target) }
-    let others = report.isEmpty ? outbidding + asks.filter { !tale.contains($0) } : outbidding.prefix(1) + report
+    let others =
+      report.isEmpty
+      ? outbidding + asks.filter { !tale.contains($0) } : outbidding.prefix(1) + report.filter { !grazes($0, tale) }
     let passage = Passage(window: ZoomWindow(from: start, to: end), arrows: (tale + others).inOrderOfSending)
     return passage.withSenders(and: rivals, in: story)
   }

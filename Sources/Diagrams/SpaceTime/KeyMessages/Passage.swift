@@ -221,7 +221,8 @@ struct Passage {
   /// Whether a remark tells of a candidate or a message that it spares, so that a reader would look for them in vain.
   /// An author's note, a fault and a loss are told in any case.
   func spares(_ callout: Callout, in story: DrawnRun) -> Bool {
-    guard window.contains(callout.at), let node = callout.node, !callout.tellsLoss, !story.isFault(at: callout.at),
+    guard window.contains(callout.at), let node = callout.node, !callout.tellsLoss, !story.tellsOfLoneRival(callout),
+      !story.isFault(at: callout.at),
       !story.facts.notes.contains(where: { $0.at == callout.at })
     else { return false }
     func isTold(_ arrow: Arrow) -> Bool { arrow.target == node && arrow.end == callout.at }
@@ -362,6 +363,8 @@ struct Passage {
     guard let candidacy, let place = lanes.firstIndex(of: node) else { return [] }
     let last = min(window.to + story.typicalLatency * 2, story.to)
     let near = story.arrows.filter { $0.fate == .received && $0.start >= candidacy.start && $0.end <= last }
+    let ending = near.first { $0.target == node && $0.end == candidacy.end && lanes.contains($0.source) }
+    if story.loneRival == candidacy { return [ending].compactMap(\.self) }
     // Towards the winner the lines would run among its votes.
     let beside = [place + 1, place - 1].filter(lanes.indices.contains).map { lanes[$0] }
       .filter { lane in !story.facts.leaderships.contains { $0.node == lane && window.contains($0.stretch.from) } }
@@ -371,7 +374,6 @@ struct Passage {
       asks.first { !losers.contains($0.target) }
       ?? (story.nodes.count > 5 && story.dialect.capabilities.settlesSingly ? nil : asks.first)
     let answer = near.first { $0.isAnswer && $0.source == ask?.target && $0.start == ask?.end }
-    let ending = near.first { $0.target == node && $0.end == candidacy.end && lanes.contains($0.source) }
     // Of so short a candidacy, the line would start under the pill of the next term.
     if candidacy.end.map({ ($0 - candidacy.start) * 2 < story.typicalLatency }) == true {
       return [ending].compactMap(\.self)
@@ -415,6 +417,7 @@ struct Passage {
   /// Whether it is of the first round of a leader, has no answer here, and deposes nobody.
   private func isGreeting(_ arrow: Arrow, _ story: DrawnRun) -> Bool {
     story.isGreeting(arrow) && !story.dialect.capabilities.has(.decree)
+      && (story.dialect.capabilities.hasVotes || !story.changesLane(arrow.arrival))
       && !arrows.contains { $0.messageClass == .ok && $0.target == arrow.source }
   }
 }

@@ -12,6 +12,8 @@ struct TimeAxis {
   var name: String?
   /// Whether it has short windows, each of which should have a scale, in the unit of all that the picture covers.
   var isDense = false
+  /// Whether it stands above an axis in milliseconds: a reader should not have to convert.
+  var isAboveMilliseconds = false
 
   /// The usual least distance of ticks where time runs right, in pixels.
   static let spacing = 66.0
@@ -65,10 +67,9 @@ struct TimeAxis {
 
   /// The finest whose ticks are so many pixels apart.
   private func step(apart spacing: Double) -> TickStep {
-    let step = TickStep.fitting(scale: axes.time.scale, spacing: spacing, upTo: story.to).shortened(
-      upTo: isDense ? story.seen.end : .zero
-    ).counted(story.facts.header.isOrder)
-      .on(story.facts.clock)
+    let own = TickStep.fitting(scale: axes.time.scale, spacing: spacing, upTo: story.to)
+    let step = (isAboveMilliseconds ? own.inMilliseconds(upTo: story.to) : own)
+      .shortened(upTo: isDense ? story.seen.end : .zero).counted(story.facts.header.isOrder).on(story.facts.clock)
     // The steps of a post-mortem have their instants in seconds.
     return story.showsDecisive ? step : step.onStopwatch(upTo: story.to)
   }

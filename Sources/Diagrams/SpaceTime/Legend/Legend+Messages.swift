@@ -104,7 +104,7 @@ extension Legend {
   }
 
   /// ", mostly “heartbeat” or “ok”": the one or two kinds that are more than two thirds of them; else nothing.
-  private static func mainKinds(of arrows: [Arrow]) -> String {
+  static func mainKinds(of arrows: [Arrow]) -> String {
     let kinds = Dictionary(grouping: arrows, by: \.kindWord).map { (word: $0.key, count: $0.value.count) }
       .sorted { ($1.count, $0.word) < ($0.count, $1.word) }
     let main = kinds.prefix(kinds.count > 2 && kinds[0].count * 3 > arrows.count * 2 ? 1 : 2)
@@ -113,15 +113,20 @@ extension Legend {
   }
 
   /// Counts the messages that a picture leaves out: "not drawn: the start and 412 messages"; where it leaves out nothing else, it says which.
-  static func entry(counting arrows: [Arrow], of facts: RunFacts, besides others: [String], opening: String) -> [Page
-    .LegendEntry]
-  {
+  ///
+  /// - Parameter lacksAnswers: whether a node is seen to be asked, and not to answer.
+  static func entry(
+    counting arrows: [Arrow], of facts: RunFacts, besides others: [String], opening: String, lacksAnswers: Bool = false
+  ) -> [Page.LegendEntry] {
     let count = Set(arrows.map(\.message)).count
     // The subtitle of a window counts what is sent in it, which may be less.
     let earlier = count > facts.messages.sent ? Set(arrows.filter { $0.start < facts.begin }.map(\.message)).count : 0
+    let which =
+      lacksAnswers
+      ? ", \(count == 1 ? "a late answer" : "late answers among them")" : others.isEmpty ? mainKinds(of: arrows) : ""
     let rest =
-      earlier == 0
-      ? (others.isEmpty ? mainKinds(of: arrows) : "") : ", \(earlier.formattedWithSeparators) of them sent earlier"
+      (earlier == 0 ? "" : ", \(earlier.formattedWithSeparators) of them sent earlier")
+      + (earlier == 0 || lacksAnswers ? which : "")
     let parts = others + (count == 0 ? [] : [Wording.count(count, "message", digits: true) + rest])
     guard let last = parts.last else { return [] }
     let list = parts.count == 1 ? last : parts.dropLast().joined(separator: ", ") + " and " + last

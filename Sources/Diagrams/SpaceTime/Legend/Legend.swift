@@ -110,7 +110,10 @@ enum Legend {
       entries.append(ribbonEntry(word(.leader), solid: true, theme))
     }
     let powerless = panels.first?.story.wordsOfPowerless ?? ""
-    if leads.contains(where: \.isPowerless), !written.contains(where: { $0.contains(powerless) }) {
+    // Where links fail again and again, those of the overview are too short to be known for what the enlargement names.
+    if leads.contains(where: \.isPowerless),
+      panels[0].story.hasFlappingLinks || !written.contains(where: { $0.contains(powerless) })
+    {
       entries.append(
         Page.LegendEntry(words: "\(word(.leader)): \(powerless)", swatchWidth: 14) { canvas, point in
           canvas.fillPowerless(Rect(center: point + Point(7, 0), width: 14, height: 15), Tag(.legend, style: powerless))
@@ -140,7 +143,7 @@ enum Legend {
     .count
     if echoes > 0 || marks.contains(where: { $0.kind == .request }) {
       entries.append(
-        clientEntry(echoes == 0 ? "client" : "client (\(echoes) like answers not drawn)", theme.client, []))
+        clientEntry(echoes == 0 ? "client" : "client (\(echoes) more answers not drawn)", theme.client, []))
     }
     if marks.contains(where: { $0.kind == .response(succeeded: false) }),
       said?.says("refused", of: .response(succeeded: false)) != true
@@ -218,7 +221,6 @@ enum Legend {
       entries.append(dashEntry("assumed", [1.5, 3], theme))
     }
     return entries + (panels.first?.story.stamps?.legend(of: panels, on: canvas) ?? []) + canvas.nameKey
-      + clearingEntries(panels)
   }
 
   private static func termEntry(

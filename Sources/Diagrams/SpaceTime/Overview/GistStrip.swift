@@ -162,7 +162,7 @@ struct GistStrip {
 
   /// The rounds of a leader without a majority that have one lane between them and the wall: that they die there is why another is elected.
   private static func roundsInVain(among arrows: [Arrow], on lanes: [NodeID], _ story: DrawnRun) -> Set<Int> {
-    guard story.showsIncidents else { return [] }
+    guard story.showsIncidents, !story.hasFlappingLinks else { return [] }
     let rounds = arrows.filter { arrow in
       arrow.fate == .lost(.partition) && arrow.messageClass == .append && abs(lanes.way(of: arrow)) == 2
         && !story.isOfLeaderInPower(arrow)

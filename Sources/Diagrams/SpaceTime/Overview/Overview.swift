@@ -102,6 +102,14 @@ struct Overview {
     return overview
   }
 
+  /// The same on the lanes of a passage, in the best order in which those that are among `others` stand as they do there.
+  func onLanes(of passage: Passage, keeping others: [NodeID]) -> Overview {
+    var overview = onLanes(of: passage, like: others)
+    overview.order = LaneOrder.evenlyUntangled(
+      overview.order, for: passage.essentials(in: story), in: story, keeping: others)
+    return overview
+  }
+
   /// The lanes of those who lead, have a sign or a remark, or are among `others`.
   func busyLanes(and others: [NodeID] = []) -> [NodeID] {
     story.lanes(among: order, with: Set(others + callouts.compactMap(\.node)))
@@ -394,7 +402,9 @@ struct Overview {
     y = page.drawRemarks(remarks, of: story, from: y + 14, on: &canvas)
     var legend = own.before + Legend.entries(panels, on: canvas) + (clients?.legend ?? [])
     legend += signs.legend(time, canvas.theme)
-    legend += [strip.staleEntry(canvas.theme), strip.unprovenEntry(canvas.theme)].compactMap(\.self)
+    legend += [strip.staleEntry(canvas.theme), strip.unprovenEntry(canvas.theme), strip.tickEntry(canvas.theme)]
+      .compactMap(\.self)
+    if panels.contains(where: \.hasSilentNode) { legend.append(.note("not every late answer is drawn")) }
     return page.drawLegend(legend + own.after + Legend.entry(ofIdleNodesIn: story), from: y + 10, on: &canvas)
   }
 }

@@ -26,6 +26,9 @@ struct StripForm {
   /// An enlarged part that is narrower in the overview has room there for so many signs.
   private static let sliver = (pixels: 40.0, signs: 6)
 
+  /// Between the lanes of a duel, whose lines have words in the overview too; in pixels.
+  private static let gapOfDuel = 70.0
+
   /// - Parameter whole: with the silence at its end.
   init(_ plain: Overview, in whole: DrawnRun) {
     let plan =
@@ -56,6 +59,20 @@ struct StripForm {
     if zooms.count == 1, votes == nil { alone = PassageForm(zooms[0], under: overview, in: whole) }
   }
 
+  /// Nil where the run of `plain` is no ``Duel``, or its last ballot cannot be enlarged.
+  init?(duelOf plain: Overview, in whole: DrawnRun) {
+    guard let duel = Duel(in: plain.story), let (few, row) = plain.narrowed(to: duel.lanes),
+      let zoom = plain.onLanes(of: duel.ending, keeping: duel.lanes).enlargement(of: duel.ending)
+    else { return nil }
+    (story, self.whole, bystanders, terms) = (plain.story, whole, row, .own)
+    (zooms, votes, lines, ticks) = ([zoom], nil, duel.lines, RoundTicks())
+    overview = few.with(duel.remarks(among: plain.callouts)).telling(of: lines + zoom.arrows)
+    let shown = Set(lines.map(\.message))
+    leftOut = Legend.entry(
+      counting: whole.arrows.filter { !shown.contains($0.message) }, of: whole.facts,
+      besides: plain.story.endsLeftOut(of: whole), opening: Self.opening(of: plain, isEnlarged: true))
+  }
+
   func scene(_ canvas: Canvas) -> Scene {
     if let alone { return alone.scene(canvas) }
     var canvas = canvas
@@ -74,10 +91,12 @@ struct StripForm {
     let forWords = story.isStormy ? 12.0 : story.showsIncidents && lanes > 4 ? 7 : 0
     let least = (lanes <= 4 || hasSignsAside ? 40.0 : lanes > 6 ? 30 : 33) + forWords
     let closer = story.showsGist && !zooms.isEmpty ? least : gap
-    let frame = overview.frame(gap: min(gap, closer), bystanders: bystanders)
+    let frame = overview.frame(gap: story.followsAcceptor ? Self.gapOfDuel : min(gap, closer), bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsKeyMessages || story.showsDecisive
     var style = overview.style(
-      ribbon: Metrics.rightRibbon, labels: !zooms.isEmpty && !story.showsDecisive ? .none : isNamedOnce ? .rare : .all,
+      ribbon: Metrics.rightRibbon,
+      labels: story.followsAcceptor
+        ? .rare : !zooms.isEmpty && !story.showsDecisive ? .none : isNamedOnce ? .rare : .all,
       hasBars: false,
       below: top)
     (style.terms, style.leftToEnlargement) = (
@@ -91,6 +110,8 @@ struct StripForm {
     (style.witness, style.backdrop) = (witness, backdrop)
     style.setsOffCrashes = story.hasCrossesLikeCrashes(among: lines + zooms.flatMap(\.arrows))
     style.measuredBelow = story.toldTimeouts.filter { timeout in zooms.contains { $0.has(timeout) } }
+    style.electedUnseen = electedUnseen
+    style.isAboveMilliseconds = !story.facts.isImported && !zooms.isEmpty && zooms.allSatisfy(\.isInMilliseconds)
     let (panel, bottom) = frame.drawPanel(
       style, lines, discs.above, from: rows, shades: parts.flatMap(\.self), ticks: ticks, overview.page, on: &canvas)
     overview.drawAnnotations(from: top, to: bottom - 26, on: &canvas)
@@ -104,6 +125,14 @@ struct StripForm {
       of: whole)
   }
 
+  /// Of the one takeover of a gist, where its enlargement is of something else.
+  private var electedUnseen: [Instant] {
+    let victories = story.facts.leaderships.map(\.stretch.from).filter { $0 > story.from && story.contains($0) }
+    guard story.showsGist, !zooms.isEmpty, victories.count == 1, !story.facts.isImported else { return [] }
+    let votes = (lines + zooms.flatMap(\.arrows)).filter { $0.messageClass == .yes }
+    return votes.contains { $0.end == victories[0] } ? [] : victories
+  }
+
   /// For the subtitle; empty unless there are key messages only.
   private func reading(from witness: NodeID?) -> String {
     guard story.showsKeyMessages || story.showsDecisive && zooms.isEmpty, !leftOut.isEmpty else { return "" }
@@ -112,12 +141,11 @@ struct StripForm {
 
   /// What the overview leaves out is drawn all the same when the enlargement shows it.
   private func account(_ panels: [Panel], given arrows: [Arrow]) -> Scene.MessageAccount {
-    var account = story.account(of: panels, with: arrows)
+    let ticked = Set(ticks.arrows.map(\.message)).subtracting(panels.flatMap(\.arrows).map(\.arrow.message)).count
+    var account = story.account(of: panels, with: arrows, texture: ticked)
     let folded = story.selfMessages.count { overview.time.isTornOut($0.at) }
     account.drawn -= folded
-    let ticked = Set(ticks.arrows.map(\.message)).subtracting(panels.flatMap(\.arrows).map(\.arrow.message)).count
-    account.texture = ticked
-    account.folded += folded - ticked
+    account.folded += folded
     return account
   }
 

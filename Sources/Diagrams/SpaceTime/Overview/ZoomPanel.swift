@@ -18,7 +18,7 @@ struct ZoomPanel {
   var witness: NodeID?
   /// The messages that are drawn pale behind those.
   var backdrop: [Arrow] = []
-  /// Whether what clients ask for is left to their row above the overview, since no remark here tells of it.
+  /// Whether what clients ask for is left to their row above the overview, since no remark here tells of it; of a ``Duel`` it would be answers alone.
   private var sparesClients = false
 
   private static let mostSigns = 250
@@ -71,13 +71,15 @@ struct ZoomPanel {
     let clients = part.localEvents.map(\.event).filter { $0.kind == .request || $0.kind == .response }
     let told = Set(story.told.map(\.at))
     sparesClients =
-      story.sparesCrowds && story.hasBurstOfRequests && !part.hasBurstOfRequests && !clients.isEmpty
-      && !clients.contains { told.contains($0.time) }
-    if sparesClients { omitted.append("clients") }
+      !clients.isEmpty
+      && (story.followsAcceptor
+        || story.sparesCrowds && story.hasBurstOfRequests && !part.hasBurstOfRequests
+          && !clients.contains { told.contains($0.time) })
     // One of two beside each other has no room for it, and the row above says the same.
     if story.showsGist || story.sparesCrowds, width - start > Self.widestCaption || !isBesideAnother {
       omitted += Self.nodes(of: story, without: order)
     }
+    if sparesClients { omitted.append("clients") }
     let gap = Self.gap(between: order, of: part)
     let torn = RightFrame(
       part, order: order, from: window.from, to: window.to,
@@ -215,6 +217,10 @@ struct ZoomPanel {
     let count = part.arrows.count - panel.arrows.count
     if count > 0 { panel.omitted.append(Wording.count(count, "other message", digits: true)) }
     return panel
+  }
+
+  var isInMilliseconds: Bool {
+    TickStep.fitting(scale: frame.time.scale, spacing: TimeAxis.spacing, upTo: part.to).unit == "ms"
   }
 
   private var hasClients: Bool { !part.hasBurstOfRequests && !sparesClients }

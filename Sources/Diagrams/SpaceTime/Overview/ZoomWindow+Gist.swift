@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Telling
 import Timelines
@@ -29,8 +30,22 @@ extension DrawnRun {
   /// Whether the headline cannot be understood without it: it tells of the write that a stale read misses, or of the turn to the value that ends a duel.
   func isPremise(_ callout: Callout) -> Bool {
     if isDuel { return callout.tellsAdoption }
+    if tellsOfLoneRival(callout) { return true }
     guard let stale = facts.staleReads.first(where: { $0.read.completed == caption.focus }) else { return false }
     return callout.at == stale.write.completed
+  }
+
+  /// Where a higher ballot outbids lower ones, the only candidacy that fails after the one fault of a run of more than five nodes.
+  var loneRival: Election.Candidacy? {
+    guard dialect.capabilities.settlesSingly, !dialect.capabilities.has(.decree), timeline.nodes.count > 5,
+      facts.faults.count == 1, let fault = firstFault
+    else { return nil }
+    let failed = facts.elections.filter { $0.start > fault && $0.outcome == .failed }.flatMap(\.candidacies)
+    return failed.count == 1 ? failed[0] : nil
+  }
+
+  func tellsOfLoneRival(_ callout: Callout) -> Bool {
+    loneRival.map { $0.node == callout.node && $0.end == callout.at } ?? false
   }
 
   /// When the write was asked for that the stale read of the headline misses, or that its refused read would have missed.

@@ -66,10 +66,13 @@ extension Panel {
     }
   }
 
+  /// Half of its breadth in pixels, by the way in which time runs.
+  static let shadeOfWitness = (down: 13.0, right: 11.0)
+
   /// Shades the lane from whose place key messages are seen, from before its name on.
   func shadeWitness(from start: Double, on canvas: inout Canvas) {
     guard let lane = style.witness.map(axes.across) else { return }
-    let half = axes.orientation == .down ? 13.0 : 11
+    let half = axes.orientation == .down ? Self.shadeOfWitness.down : Self.shadeOfWitness.right
     let band = axes.rect(along: start, axes.time.end, across: lane - half, lane + half)
     let shade = style.paper == canvas.theme.panel ? canvas.theme.paper : canvas.theme.panel
     canvas.fill(.roundedRect(band, radius: 3), shade, Tag(.panel, style: "witness"), in: .ground)
@@ -86,8 +89,8 @@ extension Panel {
 
   static let stylesOfPaleWords = (vote: "late vote", other: "of a pale line")
 
-  /// Where all other words have left room: "late yes" on one pale vote for each candidate of a gist, "E is down" on a request in vain, "no, t2" on a
-  /// refusal that deposes, and "to all" on what a witness sends.
+  /// Where all other words have left room: "late yes" on one pale vote for each candidate of a gist, "E is down" on a request in vain, and "no, t2" on a
+  /// refusal that deposes.
   func drawWordsOfBackdrop(with placer: inout LabelPlacer, on canvas: inout Canvas) {
     let requests = backdrop.compactMap { layout -> LabelPlacer.Request? in
       let arrow = layout.arrow
@@ -112,10 +115,8 @@ extension Panel {
     if arrow.isLost {
       return arrow.messageClass == .ask ? "\(Wording.called(story.name(of: arrow.target, within: 10))) is down" : nil
     }
-    if story.showsGist { return arrow.messageClass == .yes ? "late \(arrow.short)" : words(ofDeposing: arrow).last }
-    let alike = story.messages(leaving: arrow.departure).filter { ($0.type, $0.detail) == (arrow.type, arrow.detail) }
-    let isToAll = Set(alike.map(\.target) + [arrow.source]).count == story.timeline.nodes.count
-    return arrow.source == story.witness && isToAll ? "to all" : nil
+    guard story.showsGist else { return nil }
+    return arrow.messageClass == .yes ? "late \(arrow.short)" : words(ofDeposing: arrow).last
   }
 
   /// Thin and pale, with the dash and the head of its kind; grey where colours tell values.

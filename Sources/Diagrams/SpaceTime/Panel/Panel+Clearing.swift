@@ -86,13 +86,10 @@ extension ArrowLayout {
   fileprivate var isUnheard: Bool { arrow.isAnswer && arrow.isLost }
 }
 
-extension Legend {
-  /// Where a node is seen to be asked, and the line of its answer has had no room.
-  static func clearingEntries(_ panels: [Panel]) -> [Page.LegendEntry] {
-    let hasSilentNode = panels.contains { panel in
-      let asked = Set((panel.arrows + panel.backdrop).map(\.arrow.arrival))
-      return panel.clearedLines?.contains { $0.isAnswer && asked.contains($0.departure) } ?? false
-    }
-    return hasSilentNode ? [.note("not every answer is drawn")] : []
+extension Panel {
+  /// Whether a node is seen to be asked, and the line of its late answer has had no room.
+  var hasSilentNode: Bool {
+    let asked = Set((arrows + backdrop).map(\.arrow.arrival))
+    return clearedLines?.contains { $0.isAnswer && asked.contains($0.departure) } ?? false
   }
 }

@@ -208,7 +208,7 @@ extension DrawnRun {
   }
 
   /// "3 of 5"; nil where no one number says it.
-  fileprivate func tally(of quorum: Quorum) -> String? {
+  func tally(of quorum: Quorum) -> String? {
     guard quorum.voters.count < 2, quorum.voters.allSatisfy({ $0.contains(quorum.decider) }) else { return nil }
     return tally(quorum.members.count, of: quorum.voters.first?.count ?? timeline.nodes.count)
   }

@@ -199,7 +199,9 @@ extension Panel {
 
 extension Panel {
   private var timeAxis: TimeAxis {
-    TimeAxis(story: story, axes: axes, numbersEveryWindow: !style.isOverview || story.keepsEnds, name: style.axisName)
+    TimeAxis(
+      story: story, axes: axes, numbersEveryWindow: !style.isOverview || story.keepsEnds, name: style.axisName,
+      isAboveMilliseconds: style.isAboveMilliseconds)
   }
 
   func drawAxis(at across: Double, on canvas: inout Canvas) { timeAxis.draw(at: across, on: &canvas) }

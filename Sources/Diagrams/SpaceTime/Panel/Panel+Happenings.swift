@@ -40,11 +40,20 @@ extension Panel {
     else { return story.dialect.ribbon(role) }
     let term = story.dialect.short(lead.term)
     let (name, deed) = (story.timeline.name(node), deed(of: lead))
+    let named = name.count <= 8 && !story.hasFlappingLinks ? ["\(Wording.called(name)) \(deed)"] : []
     let words =
-      (name.count <= 8 && !story.hasFlappingLinks ? ["\(Wording.called(name)) \(deed)"] : [])
+      (votes(for: lead).map { votes in named.map { "\($0), elected with \(votes)" } } ?? []) + named
       + (deed.hasPrefix("is ") ? [] : [deed])
       + (story.isChronicle ? ["\(story.dialect.ribbon(role)) \(term)"] : [])
     return words.first(where: fits) ?? (namesTermsInRibbons ? term : story.dialect.ribbon(role))
+  }
+
+  /// "4 of 7 votes", by which a leader of a simulated run takes over in an overview, where no enlargement has them.
+  private func votes(for lead: Leadership) -> String? {
+    guard style.electedUnseen.contains(lead.stretch.from),
+      let tally = story.facts.quorums(of: lead.node, at: lead.stretch.from).last.flatMap(story.tally)
+    else { return nil }
+    return "\(tally) \(story.dialect.words[.vote].many)"
   }
 
   /// Among decisive messages the room beside a victory belongs to its vote, between incidents to those, and above an enlargement to the numbers of remarks.

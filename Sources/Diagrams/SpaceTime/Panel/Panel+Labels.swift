@@ -218,6 +218,9 @@ extension Panel {
         return layout.visible.length > 16 && named.insert(layout.arrow.type).inserted
       case .all: return layout.visible.length > 16 && !explained.contains(layout.arrow)
       case .rare where decisive != nil: return layout.visible.length > 16 && !lost.contains(layout.arrow)
+      case .rare where story.followsAcceptor:
+        return layout.visible.length > 16
+          && (layout.arrow.messageClass == .no || named.insert(layout.arrow.type).inserted)
       case .rare: return !layout.arrow.isRoutine && layout.arrow.messageClass != .ok && layout.visible.length > 16
       case .none: return false
       }

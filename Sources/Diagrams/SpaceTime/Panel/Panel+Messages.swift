@@ -106,7 +106,8 @@ extension Panel {
   /// The message as it is drawn. Where a reader counts acknowledgements among four nodes and more, they look like the votes that they are: dotted, and
   /// in the colour of what they answer, they would be the faintest lines.
   func look(of arrow: Arrow) -> Arrow {
-    guard arrow.messageClass == .ok, style.labels == .all, story.timeline.nodes.count > 3, oddOnes.isEmpty,
+    guard arrow.messageClass == .ok, style.labels == .all || story.followsAcceptor, story.timeline.nodes.count > 3,
+      oddOnes.isEmpty,
       story.isDistilled || isDecided
     else { return arrow }
     var vote = arrow

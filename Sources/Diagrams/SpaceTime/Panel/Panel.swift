@@ -49,6 +49,9 @@ struct Panel {
     /// Tells its axis from that of a panel beside it.
     var axisName: String?
 
+    /// Whether the axes of its enlargements are in milliseconds.
+    var isAboveMilliseconds = false
+
     /// Whether it has so few lines that doubts, handovers and members have words in place, and crashes and pauses whiskers.
     var isOfPostMortem = false
 
@@ -75,6 +78,9 @@ struct Panel {
 
     /// The timeouts that an enlargement has from end to end.
     var measuredBelow: [Timeout] = []
+
+    /// The instants at which leaders take over whose votes are drawn in no plot.
+    var electedUnseen: [Instant] = []
 
     /// What an enlargement on the scale of timers is about.
     var abdication: Abdication?

@@ -296,6 +296,21 @@ struct LeaderStrip {
   /// In pixels: what its shortest word needs.
   private static let roomOfStale = 34.0
 
+  /// In pixels.
+  private static let narrowestHatch = 6.0
+
+  /// What a tick between two blocks means, where links fail again and again and no length stands above it; else nil.
+  func tickEntry(_ theme: Theme) -> Page.LegendEntry? {
+    let gaps = placed.map(\.block).filter { $0.isNone && !$0.isStartUp && story.from < $0.to && $0.from < story.to }
+    guard story.hasFlappingLinks, let nobody = story.dialect.strip?.nobody,
+      gaps.contains(where: { time.block($0.from, $0.to, below: 0).width < Self.narrowestHatch })
+    else { return nil }
+    return Page.LegendEntry(words: "\(story.dialect.stripQuestion ?? ""): \(nobody), briefly", swatchWidth: 2) {
+      canvas, point in
+      canvas.fill(.rect(Rect(center: point + Point(1, 0), width: 2, height: 15)), theme.fail, Tag(.legend), in: .band)
+    }
+  }
+
   /// What its dots mean; nil without any on the page.
   func unprovenEntry(_ theme: Theme) -> Page.LegendEntry? {
     guard placed.contains(where: \.block.isUnproven) else { return nil }
@@ -345,7 +360,7 @@ struct LeaderStrip {
       return drawWords(of: block, in: time.unfolded(rect), on: theme.panel, &canvas)
     }
     // Of a hatch there would be specks.
-    if block.isNone, rect.width < 6 {
+    if block.isNone, rect.width < Self.narrowestHatch {
       let tick = Rect(center: rect.center, width: max(rect.width, 1.5), height: rect.height)
       return canvas.fill(.rect(tick), theme.fail, Tag(.strip, style: "none"), in: .band)
     }
@@ -361,7 +376,7 @@ struct LeaderStrip {
     if block.isStale {
       canvas.stroke(area, theme.rule, width: 1, dash: [3, 2.5], Tag(.strip, style: "stale"), in: .band)
     }
-    if block.isNone, rect.width >= 6 {
+    if block.isNone {
       canvas.add(
         .hatch(area, Hatch(theme.fail.opacity(0.45), width: 1, gap: 6)), Tag(.strip, style: "hatch"), in: .band)
     }

@@ -5,14 +5,17 @@ import Timelines
 
 extension DrawnRun {
   /// What became of its messages on a picture without bars, whose panels were given `arrows`.
-  func account(of panels: [Panel], with arrows: [Arrow]) -> Scene.MessageAccount {
+  ///
+  /// - Parameter texture: how many others are ticks or hairlines.
+  func account(of panels: [Panel], with arrows: [Arrow], texture: Int = 0) -> Scene.MessageAccount {
     let drawn = Set(panels.flatMap(\.arrows).map(\.arrow.message))
     var account = Scene.MessageAccount()
     account.total = total
     account.drawn = drawn.count + selfMessages.count
     // What leaves at the very end has no room on the page.
     account.outside = outside + Set(arrows.map(\.message)).subtracting(drawn).count
-    account.folded = account.total - account.drawn - account.outside
+    account.texture = texture
+    account.folded = account.total - account.drawn - account.outside - texture
     return account
   }
 }

@@ -34,18 +34,6 @@ extension DrawnRun {
     return story
   }
 
-  /// One line of each broadcast that a remark has its ``witness`` send and that has none: that which crosses the fewest.
-  func toldOfWitness(on lanes: [NodeID]) -> [Arrow] {
-    guard let witness, let lines = chosen else { return [] }
-    let knots = Knots(on: lanes, of: self)
-    func cost(_ arrow: Arrow) -> (Int, Int) { (knots.count(of: [arrow], beside: lines), abs(lanes.way(of: arrow))) }
-    let steps = Set(told.filter { $0.node == witness }.map(\.at)).subtracting(
-      lines.filter { $0.source == witness }.map(\.start))
-    return steps.sorted().compactMap { at in
-      arrows.filter { $0.source == witness && $0.start == at && $0.end <= to }.min { cost($0) < cost($1) }
-    }
-  }
-
   /// The node that asks all others alike, round after round, until all decide the same. Nil where anything goes wrong but at that node.
   private func evenHub(_ causality: Causality) -> NodeID? {
     func isOdd(_ arrow: Arrow) -> Bool {

@@ -60,6 +60,8 @@ struct DrawnRun {
   var witness: NodeID?
   /// In a story on the lanes of a few participants, the node that asks them all.
   var hub: NodeID?
+  /// Whether it is drawn as a ``Duel``.
+  var followsAcceptor = false
   /// Whether it is the part of a run that an ``Abdication`` fills, so that this needs no enlargement.
   var framesAbdication = false
   /// Where its overview ends in a tear: from when on nothing but routine follows.

@@ -211,6 +211,7 @@ struct Lane {
       case .own:
         stands.contains { $0.start == change.at }
           || !style.isOverview && arrows.contains { $0.target == node && $0.end == change.at }
+          || style.isOverview && story.followsAcceptor && stands.isEmpty && change.at > story.from
       case .all, .none: false
       }
     }

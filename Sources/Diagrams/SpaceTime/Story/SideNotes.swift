@@ -1,3 +1,4 @@
+import Facts
 import Scenes
 import Telling
 import Timelines
@@ -38,7 +39,7 @@ struct SideNotes {
 
   /// Those of one instant are one paragraph. A principle stands where it bends no tie, and makes the picture hardly longer.
   init(_ callouts: [Callout], of story: DrawnRun, beside panel: Panel, _ page: Page, x: Double, _ canvas: Canvas) {
-    let callouts = Self.paragraphs(of: callouts, panel)
+    let callouts = Self.paragraphs(of: story.witness == nil ? callouts : Self.withoutCoda(callouts, of: story), panel)
     let texts = callouts.map { page.lines(of: $0.text, width: page.right - x, canvas: canvas) }
     func notes(with principles: [Int: String], liftsLast: Bool = false) -> [Note] {
       let below = callouts.indices.map {
@@ -96,6 +97,14 @@ struct SideNotes {
         lines: texts[index], principle: principles[index], position: Point(x, level + 4), tie: tie,
         tellsLoss: callouts[index].tellsLoss)
     }
+  }
+
+  /// Without a last remark on all nodes that follows the step of the headline: their signs say as much, and the rule of that step needs the room.
+  private static func withoutCoda(_ callouts: [Callout], of story: DrawnRun) -> [Callout] {
+    guard let last = callouts.last, let step = callouts.dropLast().last, step.at == story.caption.focus,
+      step.principle != nil, last.principle == nil, !last.isAuthors, last.at == story.facts.decided.last?.at
+    else { return callouts }
+    return callouts.dropLast()
   }
 
   /// The remarks from top to bottom; those whose ties could not be told apart are joined, but for the author’s, which need not be sentences.

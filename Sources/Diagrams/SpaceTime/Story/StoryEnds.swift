@@ -28,15 +28,14 @@ struct StoryEnds {
       before = commands.flatMap { ["\(opening); \($0) committed", "\(length): \($0) committed"] } + [opening, length]
     }
     if story.to < whole.to {
-      let rest = "the next \(whole.to - story.to)"
-      let (length, count) = ("in \(rest)", whole.arrows.count { $0.start > story.to })
+      let (length, count) = ("the last \(whole.to - story.to)", whole.arrows.count { $0.start > story.to })
       // Some may still arrive.
       let messages =
         count == 0
         ? "no more messages are sent" : "\(count.formattedWithSeparators) more \(count == 1 ? "message" : "messages")"
       let deeds = Self.deeds(after: story.to, in: whole)
       let isSilent = !whole.arrows.contains { $0.end > story.to }
-      let counted = isSilent ? "\(story.noMessages) in the last \(whole.to - story.to)" : "\(messages) \(length)"
+      let counted = isSilent ? story.noMessages : messages
       let asked = whole.facts.hasRoles ? 0 : whole.facts.requests.count { $0.at > story.to }
       let all = (asked == 0 ? [] : [Wording.count(asked, "more request")]) + deeds
       // As many as have room, and that there are others.
@@ -44,7 +43,7 @@ struct StoryEnds {
         all[...last].joined(separator: ", ") + (last == all.count - 1 ? "" : ", and more")
       }
       after =
-        lists.map { all.count == 1 && asked == 0 ? "\($0) within \(rest)" : "\(length): \($0)" } + [counted, length]
+        lists.map { "\(length): \($0)" } + ["\(counted) in \(length)", length]
     }
   }
 

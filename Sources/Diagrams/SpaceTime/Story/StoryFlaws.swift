@@ -5,6 +5,8 @@ import Timelines
 enum StoryFlaws {
   /// No other way is tried for a gain of so little.
   static let negligible = 0.5
+  /// What it costs that some nodes share a column, whose words stand on their side.
+  static let costOfBundle = 20.0
 
   /// What it costs that a usual latency takes so few pixels: below 90, pills, heads and words crowd each other, and below 52 badly.
   static func cost(ofFall pixels: Double) -> Double { max(90 - pixels, 0) / 3 + max(52 - pixels, 0) }

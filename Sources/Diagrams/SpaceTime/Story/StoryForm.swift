@@ -33,28 +33,35 @@ struct StoryForm {
     guard (brief ?? whole).arrows.count <= mostBeforeFolding,
       !whole.hasMoreSigns(than: isForced ? mostSigns.forced : mostSigns.usual, hasClients: true)
     else { return nil }
-    if whole.keepsEnds { return scene(of: whole, in: whole, options, canvas, isForced: isForced) }
+    if whole.keepsEnds { return layout(of: whole, in: whole, options, canvas, isForced: isForced)?.scene }
     let air = Elapsed(microseconds: whole.typicalLatency.microseconds / 2)
     let story =
       whole.showsGist
       ? whole.withoutPrelude.withoutEpilogue.withoutLulls : brief ?? whole.withoutSilentEnd(air: air) ?? whole
     func thinned(_ run: DrawnRun?) -> Scene? {
-      run.flatMap { scene(of: $0, in: whole, options, canvas, isForced: false) }
+      run.flatMap { layout(of: $0, in: whole, options, canvas, isForced: false)?.scene }
     }
     func chain() -> Scene? { options.enlargements && options.nodes.isEmpty ? thinned(whole.alongLongChain) : nil }
     if options.enlargements, let busy = story.withoutUpkeep, let scene = thinned(busy) ?? chain() { return scene }
-    if options.enlargements, let scene = thinned(story.withoutListeners) { return scene }
+    if options.enlargements, let speakers = story.withoutListeners,
+      let bundled = layout(of: speakers, in: whole, options, canvas, isForced: false)
+    {
+      let all = layout(of: story, in: whole, options, canvas, isForced: false)
+      return all.flatMap { $0.cost < bundled.cost + StoryFlaws.costOfBundle ? $0.scene : nil } ?? bundled.scene
+    }
     if options.enlargements, let scene = thinned(story.asWitnessed) { return scene }
     let few = options.enlargements ? story.withFewParticipants : nil
     // A gist has been thinned already.
     if !story.showsGist, let scene = thinned(few) { return scene }
-    return scene(of: story, in: whole, options, canvas, isForced: isForced) ?? (story.showsGist ? thinned(few) : nil)
+    return layout(of: story, in: whole, options, canvas, isForced: isForced)?.scene
+      ?? (story.showsGist ? thinned(few) : nil)
       ?? chain()
   }
 
-  private static func scene(
+  /// The best way to lay `part` out, with what its ``StoryFlaws`` cost; that is infinite where it is only the first that will do.
+  private static func layout(
     of part: DrawnRun, in whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas, isForced: Bool
-  ) -> Scene? {
+  ) -> (scene: Scene, cost: Double)? {
     let begun = (part.from == whole.from ? whole.endOfSilence : nil).map { part.part(from: $0, to: part.to) } ?? part
     let story = (options.enlargements ? begun.withoutShreddedEnd : nil) ?? begun
     if !isForced {
@@ -85,11 +92,12 @@ struct StoryForm {
         if !plan.grid.hasMargin || story.nodes.count <= 3 { first = first ?? scene }
         continue
       }
-      guard way.handicap.isFinite else { return form.mended(scene, panels, canvas) }
+      guard way.handicap.isFinite else { return (form.mended(scene, panels, canvas), .infinity) }
       let cost = way.handicap + StoryFlaws.cost(of: panels, in: scene)
       if cost < best?.cost ?? .infinity { best = (form, scene, panels, cost) }
     }
-    return best.map { $0.form.mended($0.scene, $0.panels, canvas) } ?? (isForced ? first : nil)
+    return best.map { ($0.form.mended($0.scene, $0.panels, canvas), $0.cost) }
+      ?? first.flatMap { isForced ? ($0, .infinity) : nil }
   }
 
   /// Its scene; where that is not sound, the story at a slightly smaller scale at which it is, if there is one.
@@ -148,10 +156,14 @@ struct StoryForm {
     var canvas = blank
     let page = Page(options)
     let drawn = Set(plan.columns.flatMap(\.arrows).map(\.message))
-    let spared = story.showsKeyMessages ? whole.arrows.filter { !drawn.contains($0.message) } : []
+    let mesh = plan.columns.count == 1 ? Mesh(of: story, beside: drawn) : nil
+    let woven = drawn.union(mesh?.arrows.map(\.message) ?? [])
+    let spared = story.showsKeyMessages ? whole.arrows.filter { !woven.contains($0.message) } : []
+    let reading =
+      mesh.map { "Arrows: \(story.viewpoint(of: $0.witness)). " }
+      ?? (spared.isEmpty || isComplete ? "" : story.reading(from: story.witness))
     let way =
-      (spared.isEmpty || isComplete ? "" : story.reading(from: story.witness))
-      + (plan.columns.count > 1 ? "Time runs down, and on in the second column." : "Time runs down.")
+      reading + (plan.columns.count > 1 ? "Time runs down, and on in the second column." : "Time runs down.")
     let subtitle = SpaceTimeFigure.subtitle(story, options, direction: way)
     let top = page.drawHeader(SpaceTimeFigure.headline(story, options), subtitle, on: &canvas)
     var panels: [Panel] = []
@@ -161,6 +173,7 @@ struct StoryForm {
       panels.append(panel)
       bottom = max(bottom, end)
     }
+    mesh?.draw(behind: panels[0], on: &canvas)
     let pale = Set(panels.flatMap(\.backdrop).map(\.arrow.message))
     let undrawn = spared.filter { !pale.contains($0.message) }
     // Its subtitle has said that some are left out.
@@ -171,16 +184,17 @@ struct StoryForm {
     }
     let leftOut = Legend.entry(
       counting: undrawn, of: story.facts,
-      besides: story.chosen == nil || story.isDistilled ? [] : leftOut(besideChainIn: panels), opening: "not drawn")
-    let bundle = [listeners?.legend(in: story, on: canvas)].compactMap(\.self)
+      besides: story.chosen == nil || story.isDistilled ? [] : leftOut(besideChainIn: panels), opening: "not drawn",
+      lacksAnswers: panels.contains(where: \.hasSilentNode))
+    let others = [mesh?.legend(on: panels[0]), listeners?.legend(in: story, on: canvas)].compactMap(\.self)
     let backlog = story.showsKeyMessages ? 0 : story.repliesToBacklog.count { !drawn.contains($0.message) }
     let replies = Wording.count(backlog, "more reply", plural: "more replies", digits: true)
     let waited: [Page.LegendEntry] = backlog == 0 ? [] : [.note("not drawn: \(replies) to what had waited")]
     bottom = page.drawLegend(
-      Legend.entries(panels, on: canvas) + bundle + leftOut + waited + Legend.entry(ofIdleNodesIn: story),
+      Legend.entries(panels, on: canvas) + others + leftOut + waited + Legend.entry(ofIdleNodesIn: story),
       from: bottom + 20,
       on: &canvas)
-    let account = story.account(of: panels, with: plan.columns.flatMap(\.arrows))
+    let account = story.account(of: panels, with: plan.columns.flatMap(\.arrows), texture: mesh?.arrows.count ?? 0)
     // The picture is of the whole run, with bands for its ends; its axis is that of the story.
     let scene = SpaceTimeFigure.finish(
       canvas, story, options, height: bottom, account: account, panels: panels, of: whole)
@@ -240,7 +254,6 @@ struct StoryForm {
       labelsWithTerm: story.passesNumbersOn, quotesNotes: !grid.hasMargin)
     style.witness = story.witness
     style.setsOffCrashes = story.hasCrossesLikeCrashes(among: plan.columns.flatMap(\.arrows))
-    style.backdrop = story.toldOfWitness(on: order)
     let lastLane = even.positions.last ?? firstLane
     let margin = story.stamps == nil ? 34 : Metrics.downNotesGap - 2
     let area = Rect(minX: Metrics.downAxis + left + 2, minY: start - 8, maxX: lastLane + margin, maxY: time.end + 6)
