@@ -116,7 +116,7 @@ struct ClearLinesTests: SpaceTimeCases {
       let answers = run.events.count { $0.kind == .response }
       // A line and a head.
       #expect(boxes(in: scene) { $0.style == "response" }.count == 2, "\(call)")
-      #expect(scene.saysWhole("client (\(answers - 1) like answers not drawn)"), "\(call)")
+      #expect(scene.saysWhole("client (\(answers - 1) more answers not drawn)"), "\(call)")
     }
   }
 

@@ -10,15 +10,6 @@ import Timelines
 /// is about is there to be seen.
 struct ClearMomentTests: SpaceTimeCases {
   /// The strokes from one point to another, without heads and crosses.
-  private func lines(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [Segment] {
-    scene.items.compactMap { item in
-      guard fits(item.tag), case .stroke(let path, _) = item.shape, path.elements.count == 2,
-        case .move(let start) = path.elements[0], case .line(let end) = path.elements[1]
-      else { return nil }
-      return Segment(start, end)
-    }
-  }
-
   @Test(arguments: [
     "raft-split-vote", "raft-leader-crash", "raft-replication", "raft-leader-isolated", "paxos-basic",
     "multi-paxos-steady", "multi-paxos-leader-crash",
@@ -26,13 +17,14 @@ struct ClearMomentTests: SpaceTimeCases {
   func `no word and no arrow of a client lies on a pale line`(name: String) throws {
     var count = 0
     for (_, scene, call) in try pictures(of: name, seeds: 3) {
-      let pale = lines(in: scene) { $0.style == "backdrop" }
+      let pale = straightLines(in: scene) { $0.style == "backdrop" }.map(\.line)
       count += pale.count
       let covering = texts(in: scene) { $0.kind == .label }.map(\.text).filter {
         pale.contains(where: OrientedBox($0).isTouched)
       }
       #expect(covering.isEmpty, "\(call): \(covering.map(\.string))")
-      let clients = lines(in: scene) { $0.kind == .mark && ["request", "response"].contains($0.style) }
+      let clients = straightLines(in: scene) { $0.kind == .mark && ["request", "response"].contains($0.style) }.map(
+        \.line)
       #expect(!clients.contains { client in pale.contains { $0.distance(to: client.end) < 3 } }, "\(call)")
     }
     #expect(count > 5)
@@ -102,7 +94,7 @@ struct ClearMomentTests: SpaceTimeCases {
 
   @Test func `the row of a duel has the ballots that its headline counts, and none after the decision`() throws {
     var duels = 0
-    for (run, scene, call) in try pictures(of: "paxos-duelling", seeds: 6) where scene.saysWhole("The whole duel") {
+    for (run, scene, call) in try pictures(of: "paxos-duelling", seeds: 6) where scene.title.contains("ballots duel") {
       let facts = RunFacts(of: run, in: library)
       let decision = try #require(facts.decided.first)
       let late = facts.elections.filter { $0.start > decision.at + .milliseconds(2) }.map { "b\($0.term.number)" }

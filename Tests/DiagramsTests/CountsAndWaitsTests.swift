@@ -177,7 +177,7 @@ struct CountsAndWaitsTests: SpaceTimeCases {
     for (run, scene, call) in try pictures(of: name, nodes: 6...8, duration: "20s") {
       let axis = try #require(scene.truth.axis, "\(call)")
       #expect(axis.upperBound * 6 < run.header.end.microseconds, "\(call)")
-      #expect(scene.saysWhole("the last 19.") || scene.saysWhole("in the next 19."), "\(call)")
+      #expect(scene.saysWhole("the last 19."), "\(call)")
       expectTruth(of: scene, call)
     }
   }

@@ -49,7 +49,7 @@ struct GistTests: SpaceTimeCases {
     let scene = try scene(run) { $0.orientation = .down }
     let (axis, bands) = (try #require(scene.truth.axis), words(in: scene) { $0.style == "left out" })
     #expect(bands.first?.hasPrefix("the first \(Elapsed(microseconds: axis.lowerBound)): ") == true, "\(bands)")
-    #expect(bands.count == 2 && bands[1].contains("in the next "), "\(bands)")
+    #expect(bands.count == 2 && bands[1].contains("the last "), "\(bands)")
     for event in run.events where [.crash, .restart].contains(event.kind) && !axis.contains(event.time.microseconds) {
       #expect(
         event.kind == .restart && bands.last?.hasPrefix("\(run.name(event.node)) is back within") == true, "\(bands)")

@@ -35,7 +35,7 @@ struct NoLooseEndTests: SpaceTimeCases {
       let undrawn = Set(consents(of: run, drawn: drawn(in: scene))).subtracting(drawn(in: scene))
       spared += undrawn.count
       seen += undrawn.intersection(pale(in: scene)).count
-      guard !scene.saysWhole("not every answer is drawn") else { continue }
+      guard !scene.saysWhole("late answer") else { continue }
       mute += undrawn.subtracting(pale(in: scene)).map { "\(call): m\($0)" }
     }
     #expect(spared > 5 && seen * 5 >= spared, "\(seen) of \(spared)")

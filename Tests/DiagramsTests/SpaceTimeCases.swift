@@ -83,6 +83,15 @@ extension SpaceTimeCases {
     }
   }
 
+  func straightLines(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [(tag: Scenes.Tag, line: Segment)] {
+    scene.items.compactMap { item in
+      guard fits(item.tag), case .stroke(let path, _) = item.shape, path.elements.count == 2,
+        case .move(let start) = path.elements[0], case .line(let end) = path.elements[1]
+      else { return nil }
+      return (item.tag, Segment(start, end))
+    }
+  }
+
   /// The numbers of the messages that are lines.
   func drawn(in scene: Scene) -> Set<Int> {
     Set(scene.items.filter { $0.tag.kind == .arrow }.compactMap(\.tag.message))

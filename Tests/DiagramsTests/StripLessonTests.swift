@@ -42,7 +42,8 @@ struct StripLessonTests: SpaceTimeCases {
     var pages = 0
     for seed in 0..<16 as Range<UInt64> {
       let strip = try strip(name, seed)
-      guard ["on in the second plot", "The ballot that decides"].contains(where: strip.scene.saysWhole) else {
+      guard ["on in the second plot", "The ballot that decides", "ballots duel"].contains(where: strip.scene.saysWhole)
+      else {
         continue
       }
       pages += 1
