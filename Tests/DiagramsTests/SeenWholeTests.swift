@@ -81,6 +81,18 @@ struct SeenWholeTests: SpaceTimeCases {
     #expect(stories.count > 5 && bundled.count * 3 <= stories.count, "\(bundled)")
   }
 
+  @Test func `a blocked commit among eight or nine nodes is a story as a rule`() throws {
+    let many = try pictures(of: "two-phase-commit-blocked", seeds: 6).filter { $0.run.nodes.count > 7 }
+    let strips = many.filter { !runsDown($0.scene) }.map(\.call)
+    #expect(strips.count * 4 <= many.count, "\(strips)")
+  }
+
+  @Test func `a client that asks three times among many nodes has a lane`() throws {
+    let retried = try pictures(of: "raft-client-retry", seeds: 4).filter { $0.scene.title.contains("three times") }
+    let without = retried.filter { !$0.scene.items.contains { $0.tag.style == "client" } }.map(\.call)
+    #expect(retried.count > 5 && without == [])
+  }
+
   @Test(arguments: ["etcd", "raft-stale-read"])
   func `a leader whose election is not enlarged says by how many votes it has won`(name: String) throws {
     var told = 0

@@ -100,9 +100,12 @@ struct Arrangement {
     }
   }
 
-  /// The broadcasts by which nodes of a transaction ask each other in vain, but for those of which a remark tells.
+  /// The broadcasts by which nodes of a transaction ask each other in vain, but for those of which a remark tells; between eight lanes and more, not even they have room for words.
   private static func untoldRequests(among arrows: [Arrow], in story: DrawnRun) -> [Arrow] {
-    inquiries(among: arrows, in: story).filter { ask in !story.caption.callouts.contains { $0.at == ask.start } }
+    let isNarrow = story.nodes.count > SpaceTimeFigure.mostStoryLanes
+    return inquiries(among: arrows, in: story).filter { ask in
+      isNarrow || !story.caption.callouts.contains { $0.at == ask.start }
+    }
   }
 
   private static func inquiries(among arrows: [Arrow], in story: DrawnRun) -> [Arrow] {

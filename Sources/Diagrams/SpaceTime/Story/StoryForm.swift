@@ -34,6 +34,8 @@ struct StoryForm {
       !whole.hasMoreSigns(than: isForced ? mostSigns.forced : mostSigns.usual, hasClients: true)
     else { return nil }
     if whole.keepsEnds { return layout(of: whole, in: whole, options, canvas, isForced: isForced)?.scene }
+    // In a strip the client has a lane for its tries.
+    if whole.isRetried, whole.nodes.count > 4, options.enlargements, !isForced { return nil }
     let air = Elapsed(microseconds: whole.typicalLatency.microseconds / 2)
     let story =
       whole.showsGist
@@ -46,7 +48,9 @@ struct StoryForm {
     if options.enlargements, let speakers = story.withoutListeners,
       let bundled = layout(of: speakers, in: whole, options, canvas, isForced: false)
     {
-      let all = layout(of: story, in: whole, options, canvas, isForced: false)
+      // A bundle of two takes nearly the room of their lanes.
+      let isPair = speakers.nodes.count + 2 == story.nodes.count
+      let all = isPair ? layout(of: story, in: whole, options, canvas, isForced: false) : nil
       return all.flatMap { $0.cost < bundled.cost + StoryFlaws.costOfBundle ? $0.scene : nil } ?? bundled.scene
     }
     if options.enlargements, let scene = thinned(story.asWitnessed) { return scene }

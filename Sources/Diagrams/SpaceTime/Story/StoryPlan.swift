@@ -280,7 +280,8 @@ struct StoryPlan {
   private static func column(_ run: DrawnRun, _ folding: Folding) -> Column {
     let arrows = folding.arrows.filter { $0.end >= run.from && $0.start <= run.to }
     // No remark points into a fold.
-    var anchors = (run.showsChains ? run.instantsOfChain : run.drawnInstants) + run.caption.callouts.map(\.at)
+    let remarks = run.caption.callouts.filter { !run.showsGist || !$0.explainsNone(of: arrows) }
+    var anchors = (run.showsChains ? run.instantsOfChain : run.drawnInstants) + remarks.map(\.at)
     for arrow in arrows {
       anchors.append(arrow.start)
       if arrow.fate != .onItsWay { anchors += [arrow.landing, arrow.end] }
