@@ -48,5 +48,13 @@ extension GridIndex<OrientedBox> {
   mutating func insert(_ areas: [Rect]) { for area in areas { insert(OrientedBox(area)) } }
 
   /// How many of them overlap `box`.
-  func count(overlapping box: OrientedBox) -> Int { near(box.bounds).count(where: box.overlaps) }
+  func count(overlapping box: OrientedBox) -> Int {
+    // Nearly all are far off, and this is asked for every place of every label: a call into another module would be most of the work.
+    let own = box.bounds
+    return near(own).count { other in
+      let far = other.bounds
+      return far.minY <= own.maxY && own.minY <= far.maxY && far.minX <= own.maxX && own.minX <= far.maxX
+        && box.overlaps(other)
+    }
+  }
 }

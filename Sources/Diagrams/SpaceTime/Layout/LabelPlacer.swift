@@ -381,11 +381,10 @@ struct LabelPlacer {
     else { return .infinity }
     let grown = box.grown(by: 1.2)
     let apart = box.grown(by: manner.gap.above, lengthwise: manner.gap.lengthwise)
-    var cost = own
-    for text in obstacles.texts.near(apart.bounds) where apart.overlaps(text) { cost += 100 }
+    var cost = own + Double(100 * obstacles.texts.count(overlapping: apart))
     if cost >= least { return .infinity }
-    for solid in obstacles.solids.near(grown.bounds) where grown.overlaps(solid) { cost += 60 }
-    for cross in obstacles.crosses.near(grown.bounds) where grown.overlaps(cross) { cost += 80 }
+    cost += Double(60 * obstacles.solids.count(overlapping: grown) + 80 * obstacles.crosses.count(overlapping: grown))
+    if cost >= least { return .infinity }
     for loss in obstacles.losses where loss.message != request.message {
       if box.distance(to: Segment(loss.at, loss.at)) < Self.clearOfLoss { cost += 40 }
     }
