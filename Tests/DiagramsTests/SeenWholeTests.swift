@@ -47,6 +47,48 @@ struct SeenWholeTests: SpaceTimeCases {
     }
   }
 
+  @Test(arguments: [
+    "duplication: 20%",
+    "links: [{from: B, to: G, latency: 150ms}, {from: C, to: G, latency: 150ms}, {from: D, to: G, latency: 150ms}]",
+  ])
+  func `the legend counts as many messages as have hairlines`(network: String) throws {
+    let file = """
+      protocol: reliable-broadcast
+      nodes: 7
+      duration: 1s
+      network: {latency: 8ms..12ms, \(network)}
+      events: [{at: 10ms, propose: x=1, to: A}]
+      """
+    let scenes = try (0..<6).map { try scene(run(written: file, seed: $0)) }.filter { $0.messages.texture > 0 }
+    try #require(!scenes.isEmpty)
+    for scene in scenes {
+      // One that leaves at the very end has no room.
+      let count = Set(hairlines(in: scene).map(\.message)).count
+      #expect((count...count + 2).contains(scene.messages.texture) && scene.messages.folded >= 0)
+    }
+  }
+
+  @Test func `no acceptance in the overview of a duel leaves from under the pill of a higher ballot`() throws {
+    var answers = 0
+    for seed in 0..<40 as Range<UInt64> {
+      let run = try run("paxos-duelling", seed: seed, ["nodes": "\(5 + seed % 5)", "latency": "3ms..20ms"])
+      let scene = try scene(run)
+      guard scene.saysWhole("none of them prepares"), case let above = overview(of: scene) else { continue }
+      let pills = texts(in: above) { $0.kind == .pillText }.filter { $0.tag.node == lanes(in: above)[1] }
+      for (tag, line) in straightLines(in: above, where: { $0.kind == .arrow }) {
+        guard let number = tag.message, case let message = run.message(MessageID(number)), message.messageClass == .ok
+        else { continue }
+        answers += 1
+        let covering = pills.filter {
+          OrientedBox($0.text).grown(by: 4, lengthwise: 2).bounds.minX < line.start.x
+            && line.start.x < $0.text.position.x + 12
+        }
+        #expect(covering.allSatisfy { $0.text.string == "b\(message.term.number)" }, "seed \(seed)")
+      }
+    }
+    #expect(answers > 5)
+  }
+
   @Test func `a fast decision says how many it takes`() throws {
     let stories = try pictures(of: "fast-paxos").filter { runsDown($0.scene) }
     #expect(stories.count > 6 && stories.count { !$0.scene.saysWhole("three quarters") } <= 1)

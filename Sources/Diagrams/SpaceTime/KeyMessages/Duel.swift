@@ -15,8 +15,10 @@ struct Duel {
 
   /// With more, the pills of the acceptor leave no room for lines.
   private static let mostBallots = 8
+  /// Of the time up to the decision, on a page of usual width.
+  private static let shareOfHalfPill = 0.027
 
-  /// Nil among fewer than five nodes, where anything is lost, fails or has a note, and for a longer duel.
+  /// Nil among fewer than five nodes, where anything is lost, fails or has a note, for a longer duel, and where the pills of every acceptor would hide its answers.
   init?(in story: DrawnRun) {
     let facts = story.facts
     guard story.isDuel, story.nodes.count > 4, story.firstFault == nil, facts.notes.isEmpty, facts.adversary == nil,
@@ -25,12 +27,20 @@ struct Duel {
       let ending = Passage.ballot(of: decision, in: story), ending.window.from > facts.elections[1].start
     else { return nil }
     let rivals = facts.elections.flatMap(\.candidates)
+    // Under the pill of a higher ballot, an acceptance would seem to break that promise.
+    func isClear(_ node: NodeID) -> Bool {
+      let reach = Elapsed(microseconds: Int64(Double((decision.at - story.from).microseconds) * Self.shareOfHalfPill))
+      let promises = Lane(node, in: story).terms.map(\.at).filter { $0 > story.from && $0 <= decision.at }
+      let acceptances = story.arrows.filter { $0.source == node && $0.messageClass == .ok }.map(\.start)
+      return zip(promises, promises.dropFirst()).allSatisfy { $1 - $0 > reach * 2 }
+        && !acceptances.contains { at in promises.contains { at <= $0 && $0 - at < reach } }
+    }
     // One that both majorities count is found again in the enlargement.
     func worth(_ node: NodeID) -> (Int, Int) {
       let refusals = story.arrows.count { $0.source == node && $0.messageClass == .no && $0.end <= decision.at }
       return refusals == 0 ? (0, 0) : (ending.arrows.count { $0.source == node }, refusals)
     }
-    guard let acceptor = story.nodes.filter({ !rivals.contains($0) }).max(by: { worth($0) < worth($1) }),
+    guard let acceptor = story.nodes.filter({ !rivals.contains($0) && isClear($0) }).max(by: { worth($0) < worth($1) }),
       worth(acceptor).1 > 0, let second = rivals.first(where: { $0 != rivals[0] })
     else { return nil }
     (lanes, self.ending, self.decision, self.story) = ([rivals[0], acceptor, second], ending, decision.at, story)

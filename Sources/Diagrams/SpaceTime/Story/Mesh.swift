@@ -16,11 +16,16 @@ struct Mesh {
   private static let few = 60
   private static let width = 0.6
 
-  /// Nil where the story has no witness, or no other messages than `drawn`.
-  init?(of story: DrawnRun, beside drawn: Set<Int>) {
+  /// One line a message, of those that meet no fold of `time`. Nil where the story has no witness, or no other messages than `drawn`.
+  init?(of story: DrawnRun, beside drawn: Set<Int>, on time: @autoclosure () -> TimeMap) {
     guard let witness = story.witness else { return nil }
     self.witness = witness
-    arrows = story.arrows.filter { !drawn.contains($0.message) && story.contains($0.start) }
+    let windows = time().windows
+    var known = drawn
+    arrows = story.arrows.filter { arrow in
+      windows.contains { $0.from <= arrow.start && arrow.start < $0.to && min(arrow.landing, story.to) <= $0.to }
+        && known.insert(arrow.message).inserted
+    }
     if arrows.isEmpty { return nil }
   }
 
@@ -31,13 +36,12 @@ struct Mesh {
       guard item.tag.kind == .label, case .text(let text) = item.shape else { return nil }
       return OrientedBox(text).bounds.inset(by: -Self.air)
     }
+    let plot = axes.rect(along: time.start, time.end, across: panel.breadth.near, panel.breadth.far)
     for arrow in arrows {
       // Some arrive after the end of the plot.
       let landing = time.position(arrow.start) + Double((arrow.landing - arrow.start).microseconds) * time.scale
       let line = Segment(
         axes.point(arrow.start, arrow.source), axes.point(along: landing, across: axes.across(arrow.target)))
-      let window = time.windows.last { $0.from <= arrow.start }
-      let plot = axes.rect(along: time.start, window?.end ?? time.end, across: panel.breadth.near, panel.breadth.far)
       guard let shown = line.fractions(inside: plot) else { continue }
       let lanes = axes.lanes.filter { $0 != arrow.source && $0 != arrow.target }.map { node in
         let half = node == witness ? Self.gapAtWitness : Self.gapAtLane

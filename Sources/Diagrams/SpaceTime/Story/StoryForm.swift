@@ -160,7 +160,9 @@ struct StoryForm {
     var canvas = blank
     let page = Page(options)
     let drawn = Set(plan.columns.flatMap(\.arrows).map(\.message))
-    let mesh = plan.columns.count == 1 ? Mesh(of: story, beside: drawn) : nil
+    let mesh =
+      plan.columns.count == 1
+      ? Mesh(of: story, beside: drawn, on: TimeMap(plan.columns[0].time, scale: plan.scale, start: 0)) : nil
     let woven = drawn.union(mesh?.arrows.map(\.message) ?? [])
     let spared = story.showsKeyMessages ? whole.arrows.filter { !woven.contains($0.message) } : []
     let reading =
