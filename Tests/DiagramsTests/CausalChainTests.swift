@@ -87,7 +87,7 @@ struct CausalChainTests: SpaceTimeCases {
     var count = 0
     for (run, call) in try runs(of: name) {
       let scene = try scene(run)
-      let lines = drawn(in: scene).union(pale(in: scene))
+      let lines = drawn(in: scene).union(pale(in: scene)).union(meshed(in: scene))
       for remark in Caption(of: RunFacts(of: run, in: library)).callouts
       where remark.text.plain.contains(/(others|included)( \(.*\))?, and\s/) {
         let sent = run.events.filter { $0.kind == .send && $0.node == remark.node && $0.time == remark.at }

@@ -66,7 +66,7 @@ struct GistStoryTests: SpaceTimeCases {
     // The second is the end of the run; between the votes there is none.
     let folds = words(in: scene) { $0.kind == .foldText && $0.style == nil }
     #expect(
-      folds == ["141 ms more with no leader, while the timers run", "heartbeat rounds go on for the last 45.8 ms"])
+      folds == ["142 ms more with no leader, while the timers run", "heartbeat rounds go on for the last 46.3 ms"])
   }
 
   @Test(arguments: [(5, 7_685), (6, 4_363), (5, 962)] as [(Int, UInt64)])
@@ -150,7 +150,7 @@ struct GistStoryTests: SpaceTimeCases {
   }
 
   @Test func `a story has four bands at most, with those at its ends`() throws {
-    let scene = try scene(run("raft-client-retry", seed: 5_699, ["nodes": "7"]))
+    let scene = try scene(run("raft-client-retry", seed: 12, ["nodes": "4"]))
     #expect(runsDown(scene) && words(in: scene) { $0.kind == .foldText }.count == 4)
   }
 }

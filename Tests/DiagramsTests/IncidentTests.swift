@@ -46,7 +46,7 @@ struct IncidentTests: SpaceTimeCases {
       let bands = words(in: scene) { $0.kind == .foldText && $0.style == "left out" }
       #expect(runsDown(scene), "seed \(seed)")
       #expect(bands.first?.hasSuffix("one command committed") == true, "seed \(seed): \(bands)")
-      #expect(bands.last?.hasPrefix("two more commands are committed") == true, "seed \(seed): \(bands)")
+      #expect(bands.last?.contains(": two more commands are committed") == true, "seed \(seed): \(bands)")
     }
   }
 

@@ -15,7 +15,7 @@ struct RoomInPicturesTests: SpaceTimeCases {
     let axis = try #require(scene.truth.axis)
     let requests = run.events.filter { $0.kind == .request }.map(\.time.microseconds)
     #expect(requests.map(axis.contains) == [true, true, false, false, false] && axis.contains(0))
-    #expect(words(in: scene) { $0.style == "left out" }.last?.hasPrefix("three more commands are committed") == true)
+    #expect(words(in: scene) { $0.style == "left out" }.last?.contains(": three more commands are committed") == true)
     expectTruth(of: scene, "seed \(seed)")
   }
 

@@ -27,7 +27,7 @@ struct SeenWholeTests: SpaceTimeCases {
       let causes = run.events.filter {
         $0.kind == .receive && ends.contains([Int64($0.node.index), $0.time.microseconds])
       }
-      let shown = drawn(in: scene).union(hairlines(in: scene).map(\.message))
+      let shown = drawn(in: scene).union(meshed(in: scene))
       #expect(causes.count >= run.nodes.count && shown.isSuperset(of: causes.map { Int($0.message.index) }), "\(call)")
       #expect(scene.saysWhole("\(scene.messages.texture) other messages") && scene.messages.texture > 5, "\(call)")
     }
@@ -63,7 +63,7 @@ struct SeenWholeTests: SpaceTimeCases {
     try #require(!scenes.isEmpty)
     for scene in scenes {
       // One that leaves at the very end has no room.
-      let count = Set(hairlines(in: scene).map(\.message)).count
+      let count = meshed(in: scene).count
       #expect((count...count + 2).contains(scene.messages.texture) && scene.messages.folded >= 0)
     }
   }
@@ -140,7 +140,7 @@ struct SeenWholeTests: SpaceTimeCases {
     var told = 0
     for (run, scene, call) in try pictures(of: name, seeds: 1) {
       let lead = try #require(RunFacts(of: run, in: library).leaderships.last)
-      guard let said = text(.roleWord, in: scene).firstMatch(of: /elected with (\d+) of (\d+) votes/) else { continue }
+      guard let said = text(.roleWord, in: scene).firstMatch(of: /won with (\d+) of (\d+) votes/) else { continue }
       told += 1
       let votes = run.events.filter { $0.kind == .receive && $0.node == lead.node && $0.time <= lead.stretch.from }
         .map { run.message($0.message) }.filter { $0.messageClass == .yes && $0.term == lead.term }

@@ -102,6 +102,11 @@ extension SpaceTimeCases {
     Set(scene.items.filter { $0.tag.style == "backdrop" }.compactMap(\.tag.message))
   }
 
+  /// The numbers of those that are hairlines in a mesh.
+  func meshed(in scene: Scene) -> Set<Int> {
+    Set(scene.items.filter { $0.tag.style == "mesh" }.compactMap(\.tag.message))
+  }
+
   /// What is drawn above its enlargement.
   func overview(of scene: Scene) -> Scene {
     guard let top = boxes(in: scene, where: { $0.style == "funnel" }).map(\.minY).min() else { return scene }

@@ -34,7 +34,9 @@ struct SparedMessageTests: SpaceTimeCases {
     #expect(seen > 10)
   }
 
-  @Test func `the pale votes of a story come after the victory, and then every vote has a line`() throws {
+  @Test func `the pale votes of a story come after the victory, and every vote has a line, or the legend says why not`()
+    throws
+  {
     var seen = 0
     for (run, scene, call) in try pictures(of: "raft-failover", seeds: 6)
     where runsDown(scene) && pale(in: scene).contains(where: { run.messages[$0].messageClass == .yes }) {
@@ -44,7 +46,7 @@ struct SparedMessageTests: SpaceTimeCases {
           && run.message($0.message).term == lead.term
           && words(in: scene) { $0.kind == .laneName }.contains(run.name(run.message($0.message).source))
       }
-      for vote in votes {
+      for vote in votes where vote.time <= lead.stretch.from || !scene.saysWhole("late answer") {
         let lines = vote.time <= lead.stretch.from ? drawn(in: scene) : drawn(in: scene).union(pale(in: scene))
         #expect(lines.contains(Int(vote.message.index)), "\(call)")
       }

@@ -141,10 +141,10 @@ struct WholeRoundTests: SpaceTimeCases {
   }
 
   @Test(arguments: ["raft-election", "raft-failover", "pbft", "two-phase-commit-blocked"])
-  func `the legend says truly which messages are left out`(name: String) throws {
+  func `the legend says truly which messages are left out, or are hairlines`(name: String) throws {
     var told = 0
     for (run, scene, call) in try pictures(of: name) {
-      let entry = /not drawn: (\d+) messages, (all|mostly) “(.+?)”(?: or “(.+?)”)?/
+      let entry = /(\d+) (?:other )?messages, (all|mostly) “(.+?)”(?: or “(.+?)”)?/
       guard let (_, count, share, one, other) = text(.legendText, in: scene).firstMatch(of: entry)?.output else {
         continue
       }

@@ -84,5 +84,5 @@ principles:
     gives-up: Who does not see a view begin in time goes on to the next.
     asks-in-vain: One node alone cannot depose a primary, or a liar could.
   counts:
-    prepare: With the primary, a quorum. With {liars}, no two commands share a number.
+    prepare: With the primary that is a quorum. With {liars}, no two commands share a number.
     commit: This second round makes the command outlast a change of view.

@@ -42,7 +42,7 @@ extension Panel {
     let (name, deed) = (story.timeline.name(node), deed(of: lead))
     let named = name.count <= 8 && !story.hasFlappingLinks ? ["\(Wording.called(name)) \(deed)"] : []
     let words =
-      (votes(for: lead).map { votes in named.map { "\($0), elected with \(votes)" } } ?? []) + named
+      (votes(for: lead).map { votes in named.map { "\($0), won with \(votes)" } } ?? []) + named
       + (deed.hasPrefix("is ") ? [] : [deed])
       + (story.isChronicle ? ["\(story.dialect.ribbon(role)) \(term)"] : [])
     return words.first(where: fits) ?? (namesTermsInRibbons ? term : story.dialect.ribbon(role))
