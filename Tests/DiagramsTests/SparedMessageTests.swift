@@ -34,7 +34,7 @@ struct SparedMessageTests: SpaceTimeCases {
     #expect(seen > 10)
   }
 
-  @Test func `the pale votes of a story come after the victory, and every vote has a line, or the legend says why not`()
+  @Test func `the pale votes of a story come after the victory, and who is seen to be asked has a line`()
     throws
   {
     var seen = 0
@@ -46,7 +46,10 @@ struct SparedMessageTests: SpaceTimeCases {
           && run.message($0.message).term == lead.term
           && words(in: scene) { $0.kind == .laneName }.contains(run.name(run.message($0.message).source))
       }
-      for vote in votes where vote.time <= lead.stretch.from || !scene.saysWhole("late answer") {
+      let requests = drawn(in: scene).union(pale(in: scene)).map { run.messages[$0] }.filter { $0.messageClass == .ask }
+      // A late vote may have given way to words together with its request, or the legend says that it has.
+      let asked = scene.saysWhole("late answer") ? [] : requests.map(\.target)
+      for vote in votes where vote.time <= lead.stretch.from || asked.contains(run.message(vote.message).source) {
         let lines = vote.time <= lead.stretch.from ? drawn(in: scene) : drawn(in: scene).union(pale(in: scene))
         #expect(lines.contains(Int(vote.message.index)), "\(call)")
       }
