@@ -9,7 +9,6 @@ import Timelines
 /// The instant that decides is where most lines, signs and words meet. Nothing that could be spared lies on them, and what the headline
 /// is about is there to be seen.
 struct ClearMomentTests: SpaceTimeCases {
-  /// The strokes from one point to another, without heads and crosses.
   @Test(arguments: [
     "raft-split-vote", "raft-leader-crash", "raft-replication", "raft-leader-isolated", "paxos-basic",
     "multi-paxos-steady", "multi-paxos-leader-crash",

@@ -75,6 +75,7 @@ struct SeenWholeTests: SpaceTimeCases {
       let scene = try scene(run)
       guard scene.saysWhole("none of them prepares"), case let above = overview(of: scene) else { continue }
       let pills = texts(in: above) { $0.kind == .pillText }.filter { $0.tag.node == lanes(in: above)[1] }
+      try #require(pills.count > 1, "seed \(seed)")
       for (tag, line) in straightLines(in: above, where: { $0.kind == .arrow }) {
         guard let number = tag.message, case let message = run.message(MessageID(number)), message.messageClass == .ok
         else { continue }

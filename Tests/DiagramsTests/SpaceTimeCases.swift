@@ -83,6 +83,7 @@ extension SpaceTimeCases {
     }
   }
 
+  /// The strokes from one point to another, without heads and crosses.
   func straightLines(in scene: Scene, where fits: (Scenes.Tag) -> Bool) -> [(tag: Scenes.Tag, line: Segment)] {
     scene.items.compactMap { item in
       guard fits(item.tag), case .stroke(let path, _) = item.shape, path.elements.count == 2,

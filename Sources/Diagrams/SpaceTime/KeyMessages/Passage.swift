@@ -219,7 +219,7 @@ struct Passage {
   }
 
   /// Whether a remark tells of a candidate or a message that it spares, so that a reader would look for them in vain.
-  /// An author's note, a fault and a loss are told in any case.
+  /// An author's note, a fault, a loss and a lone rival are told in any case.
   func spares(_ callout: Callout, in story: DrawnRun) -> Bool {
     guard window.contains(callout.at), let node = callout.node, !callout.tellsLoss, !story.tellsOfLoneRival(callout),
       !story.isFault(at: callout.at),
@@ -357,7 +357,7 @@ struct Passage {
   }
 
   /// Of a candidate whose votes are spared: its request to a lane beside it, the answer if that is a refusal or comes while it stands,
-  /// and the message that ends its candidacy.
+  /// and the message that ends its candidacy; of a lone rival, which has a remark, only the last.
   private func tale(ofLoser node: NodeID, on lanes: [NodeID], in story: DrawnRun) -> [Arrow] {
     let candidacy = story.facts.elections.flatMap(\.candidacies).first { $0.node == node && window.contains($0.start) }
     guard let candidacy, let place = lanes.firstIndex(of: node) else { return [] }
@@ -414,7 +414,7 @@ struct Passage {
     return ZoomWindow(from: max(from, story.from), to: min(to, story.to, story.endOfDuel(after: window.to)))
   }
 
-  /// Whether it is of the first round of a leader, has no answer here, and deposes nobody.
+  /// Whether it is of the first round of a leader, has no answer here, deposes nobody, and ends no change of view.
   private func isGreeting(_ arrow: Arrow, _ story: DrawnRun) -> Bool {
     story.isGreeting(arrow) && !story.dialect.capabilities.has(.decree)
       && (story.dialect.capabilities.hasVotes || !story.changesLane(arrow.arrival))

@@ -27,7 +27,7 @@ extension DrawnRun {
     return kept.map(close).max().map { Gist.Exchange(arrows: kept, from: exchange.from, to: min($0, exchange.to)) }
   }
 
-  /// Whether the headline cannot be understood without it: it tells of the write that a stale read misses, or of the turn to the value that ends a duel.
+  /// Whether the picture cannot be understood without it: it tells of the write that a stale read misses, of the turn to the value that ends a duel, or of a ``loneRival``.
   func isPremise(_ callout: Callout) -> Bool {
     if isDuel { return callout.tellsAdoption }
     if tellsOfLoneRival(callout) { return true }

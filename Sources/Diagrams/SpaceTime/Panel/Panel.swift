@@ -87,7 +87,7 @@ struct Panel {
 
     enum Terms {
       case all, ofCandidates, none
-      /// The terms in which a node stands, and those that a line of an enlargement brings it.
+      /// The terms in which a node stands, and those that a line of an enlargement brings it; all of the acceptor in the overview of a ``Duel``.
       case own
     }
     enum Labels { case all, rare, none }
