@@ -32,6 +32,8 @@ extension Zab {
     /// By node, in this round.
     var votes: [Vote?]
     var isFinalizing = false
+    /// Whether its vote has been said a second time.
+    var isOverdue = false
 
     init(round: Int, nodes: Int) { (self.round, votes) = (round, Array(repeating: nil, count: nodes)) }
   }
@@ -60,7 +62,15 @@ extension Zab {
     count(&turn)
   }
 
-  func notifyAll(_ turn: inout Turn<Message, Timer>) {
+  mutating func askAgain(_ turn: inout Turn<Message, Timer>) {
+    if !election.isOverdue, election.votes.count(where: { $0 != nil }) < quorum {
+      turn.recordMilestone("asks-again", "looks for a leader in vain: no majority has sent it a vote, so it asks again")
+    }
+    election.isOverdue = true
+    notifyAll(&turn)
+  }
+
+  private func notifyAll(_ turn: inout Turn<Message, Timer>) {
     turn.broadcast(.notification(Notification(round: election.round, vote: vote, isSettled: false)))
     turn.setTimer(.notify, after: settings.heartbeat * 2)
   }

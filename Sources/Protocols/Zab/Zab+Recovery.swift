@@ -80,12 +80,25 @@ extension Zab {
   mutating func receiveNewLeader(
     _ epoch: Term, _ history: SharedList<CommandLog.Entry>, from source: NodeID, _ turn: inout Turn<Message, Timer>
   ) {
-    guard case .following(source, _) = phase, epoch >= acceptedEpoch else { return }
+    guard case .following(source, let isSynchronised) = phase, epoch >= acceptedEpoch else { return }
+    if !isSynchronised { noteReturn(to: source, in: epoch, &turn) }
     let isNew = epoch > currentEpoch || history.count > log.count
     (acceptedEpoch, currentEpoch, taken) = (epoch, epoch, history.count)
     enter(.following(source, isSynchronised: true), Cause("takes the history of", source, turn), &turn)
     if isNew { log.replace(by: history, &turn) }
     wait(&turn)
     turn.send(.ack(epoch, log.count, isPong: false), to: source)
+  }
+
+  /// Of a node that has been away, and has had no part in the election of the leader that it finds.
+  private func noteReturn(to leader: NodeID, in epoch: Term, _ turn: inout Turn<Message, Timer>) {
+    let hasRestarted = election.round == 1 && currentEpoch > Term(0)
+    if epoch == currentEpoch {
+      let text = "follows \(turn.name(leader)) again: it takes its history, and the epoch stays"
+      turn.recordMilestone("rejoins", text, peer: leader)
+    } else if epoch > acceptedEpoch, election.isOverdue || hasRestarted {
+      turn.recordMilestone(
+        "rejoins", "joins \(turn.name(leader)) late: it takes its history and its epoch", peer: leader)
+    }
   }
 }

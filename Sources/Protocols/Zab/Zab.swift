@@ -102,7 +102,7 @@ struct Zab: KeepingCommandLog {
 
   mutating func expire(_ timer: Timer, _ turn: inout Turn<Message, Timer>) {
     switch timer {
-    case .notify: notifyAll(&turn)
+    case .notify: askAgain(&turn)
     case .finalize: finalizeElection(&turn)
     case .ping: ping(&turn)
     case .silence: look(Cause("timeout"), &turn)

@@ -29,6 +29,8 @@ milestones:
   reads-unheard: {word: reads, tells: headline}
   recent-history: {word: more recent, tells: headline}
   chosen: {marked: false}
+  rejoins: {marked: false}
+  asks-again: {marked: false}
   established: {word: established, tells: calm, establishes: true}
 reasons:
   has-found-a-leader: "has found {a leader}"
@@ -74,5 +76,7 @@ principles:
   steps:
     reads-unheard: "Reads ask nobody: they are fast, and may be stale."
     chosen: Of equal histories the highest node wins.
+    asks-again: Only a node with a majority of the votes proposes a new epoch.
+    rejoins: A node that looks is told who leads, and follows without an election.
     established: First a majority agrees on the past; only then come new writes.
     recent-history: The node with the most recent history is to lead.

@@ -162,13 +162,14 @@ struct Story {
     if headline is OneElection || headline is ElectedWithoutOne || headline is ElectedDespiteLosses { return false }
     let fault = facts.faults.isEmpty ? facts.requests.first?.at : firstFault
     if let step = (remark.sentence as? TakesStep)?.milestone, facts.dialect.milestones[step.rank].establishes {
-      return needsExplaining && facts.leaderships.count > 1 && step.at < firstFault && !(headline is TakesStep)
+      return needsExplaining && !facts.faults.isEmpty && step.at < firstFault && !(headline is TakesStep)
     }
     guard let fault, let first = facts.elections.first, let victory = episodes.victory(in: first), victory.at < fault,
       remark.at <= victory.at, facts.leaderships.first?.term == first.term, facts.begin == .zero
     else { return false }
     let sentence = remark.sentence
     return sentence is AllStart || sentence is Stands || sentence is SeveralStand || sentence is Wins
+      || sentence is Sends
   }
 
   /// Whether a remark tells of a restart after the last change of leaders, under a headline about a fall; or of a later command, under one

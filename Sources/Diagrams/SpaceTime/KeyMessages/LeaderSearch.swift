@@ -44,13 +44,27 @@ struct LeaderSearch {
     }
   }
 
-  /// The messages of the type with which nodes look: all but the first word of those who ever lead, losses by chance, and what a remark tells of.
+  /// How nodes find a leader that is in office already, each in one chain: its word to that one, the answer on which it joins, its
+  /// report, and the history that it gets for that.
+  var inquiries: [[Arrow]] {
+    story.arrows.compactMap { answer in
+      guard answer.messageClass == .other, causality.changesReceiver(answer), story.isOfLeaderInPower(answer),
+        let word = causality.cause(of: answer), word.source == answer.target, word.type == answer.type
+      else { return nil }
+      let chain = sequence(first: answer) { last in causality.sent[last.arrival]?.first { $0.target == last.source } }
+      return [word] + chain.prefix(3)
+    }
+  }
+
+  /// The messages of the type with which nodes look: all but the first word of those who ever lead, the ``inquiries``, losses by chance, and what a remark tells of.
   var canvass: [Arrow] {
     let (types, leaders) = (
       Set(starts.compactMap { causality.sent[$0]?.first?.type }), story.facts.leaderships.map(\.node)
     )
+    let inquiries = Set(inquiries.joined())
     return story.arrows.filter {
-      types.contains($0.type) && !told.contains($0.end) && !$0.isLostByChance && !story.endsLead($0)
+      types.contains($0.type) && !inquiries.contains($0) && !told.contains($0.end) && !$0.isLostByChance
+        && !story.endsLead($0)
         && !(leaders.contains($0.source) && starts.contains($0.departure))
     }
   }
