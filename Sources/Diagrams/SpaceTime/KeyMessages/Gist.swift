@@ -53,7 +53,8 @@ struct Gist {
           $0.messageClass == .append && $0.source == arrow.source && $0.term == arrow.term && !$0.detail.isEmpty
         }
     }
-    kept.formUnion(broadcasts.filter { !sparesGreetings || !isGreeting($0) }.map(\.message))
+    let news = broadcasts.filter { !story.isSampleOfRounds($0) }
+    kept.formUnion(news.filter { !sparesGreetings || !isGreeting($0) }.map(\.message))
     for (fan, answers) in links.answers { kept.formUnion(links.counted(answers, to: fan).map(\.message)) }
     if let (node, lease) = story.leaseOfHeadline {
       let round = NodeStep(node: node, at: lease.from)
@@ -61,6 +62,9 @@ struct Gist {
       kept.formUnion(grants.map(\.message))
     }
     kept.formUnion(links.aroundFallen.map(\.message))
+    if !story.arrows.contains(where: { kept.contains($0.message) && !$0.isLost && $0.start >= story.from }) {
+      kept.formUnion(broadcasts.map(\.message))
+    }
     // Once a transaction is decided, only what tells a node so is news.
     if let transaction = story.facts.transaction,
       let decision = story.facts.decided.first(where: { $0.node != transaction.refuser })?.at
@@ -76,7 +80,7 @@ struct Gist {
       if let cause = links.causality.cause(of: arrow) { kept.insert(cause.message) }
     }
     kept.subtract((links.rivalPreVotes + links.betweenLosers).map(\.message))
-    if let search = LeaderSearch(in: story, links.causality) {
+    if let search = links.search {
       kept.subtract((search.canvass + search.stragglers(beside: kept)).map(\.message))
       kept.formUnion(search.endorsements.map(\.message))
     }
@@ -95,6 +99,12 @@ struct Gist {
 }
 
 extension DrawnRun {
+  /// Whether it is of an empty round of a node that has led since before a window: that is the first only by the choice of the window.
+  fileprivate func isSampleOfRounds(_ arrow: Arrow) -> Bool {
+    keepsEnds && arrow.messageClass == .append && arrow.detail.isEmpty
+      && facts.leaderships.contains { $0.node == arrow.source && $0.term == arrow.term && $0.stretch.isEarlier }
+  }
+
   /// Whether it is a vote that reaches the manager of a transaction after that has aborted for want of it.
   func isOverdue(_ arrow: Arrow) -> Bool {
     guard let transaction = facts.transaction, arrow.messageClass == .yes, arrow.target == transaction.manager,
@@ -110,16 +120,18 @@ private struct Links {
   @Boxed private var story: DrawnRun
   private let refusal: Gist.Refusal
   let causality: Causality
+  let search: LeaderSearch?
   /// The steps in which a node asks for votes while a rival does, in the same term or at about the same time.
   private let contested: Set<NodeStep>
   /// The steps in which a node asks for the votes that elect it.
   private var winning: Set<NodeStep> = []
-  /// By message: the round whose entries it repeats.
+  /// By message: the round whose entries it repeats, or the inquiry that it belongs to.
   private var firstRounds: [Int: NodeStep] = [:]
 
   init(_ story: DrawnRun, refusal: Gist.Refusal) {
     (self.story, self.refusal) = (story, refusal)
     causality = Causality(story)
+    search = LeaderSearch(in: story, causality)
     var fans: Set<NodeStep> = []
     let asks = story.arrows.filter {
       $0.messageClass == .ask && $0.term.isKnown && $0.fate == .received
@@ -153,6 +165,9 @@ private struct Links {
       {
         firstRounds[arrow.message] = victory
       }
+    }
+    for inquiry in search?.inquiries ?? [] {
+      for arrow in inquiry { firstRounds[arrow.message] = inquiry[0].departure }
     }
     winning = Set(story.arrows.filter { $0.messageClass == .yes && causality.changesReceiver($0) }.map(origin))
   }
@@ -227,7 +242,7 @@ private struct Links {
   /// answers, since a remark counts them; else those of a majority.
   var aroundFallen: [Arrow] {
     let (round, count) = (story.roundWithoutFallen, story.timeline.nodes.count)
-    guard let first = round.first else { return [] }
+    guard let first = round.first else { return story.reunionWithFallen }
     let answers = (answers[first.departure] ?? []).sorted { $0.end < $1.end }
     return round + answers.prefix(first.detail.isEmpty && count <= 6 ? count : count / 2) + story.reunionWithFallen
   }

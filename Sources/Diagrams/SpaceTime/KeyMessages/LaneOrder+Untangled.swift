@@ -109,6 +109,8 @@ private struct Tangle {
   private let ends: [[Double]]
   private let places: [NodeID: Int]
   private let cuts: [Cut]
+  /// Who leads as a wall goes up, and the nodes behind that.
+  private let walledOff: [(leader: NodeID, others: Set<NodeID>)]
   /// By place in the given order: when a lane is a ribbon or down, and when a client comes to it.
   private let ribbons: [[ClosedRange<Double>]]
   private let clients: [[Double]]
@@ -125,6 +127,8 @@ private struct Tangle {
   private static let mergingOfCounted = 6.0
   /// What a late answer costs on the side of the one that decides: it takes the room for the tally.
   private static let costOfLatecomer = 1.2
+  /// What a lane costs between a leader and its wall: the rounds that die there are drawn only from the next lane.
+  private static let costOfScreen = 0.5
   /// In latencies: a line that passes so near to the end of another one seems to end there too.
   private static let near = 0.2
 
@@ -166,6 +170,11 @@ private struct Tangle {
     // A cut of some links has no wall in any order.
     let walled = story.facts.cuts.filter { $0.isComplete(among: story.timeline.nodes.count) }
     (self.lines, self.places, cuts) = (lines, places, walled.filter { known.insert($0.sides).inserted })
+    walledOff = cuts.flatMap { cut in
+      story.facts.leaderships.filter { $0.stretch.holds(at: cut.stretch.from) }.map { lead in
+        (lead.node, Set(cut.sides.filter { !$0.contains(lead.node) }.joined()))
+      }
+    }
     func time(_ instant: Instant) -> Double { Double(instant.microseconds) / unit }
     ribbons = order.map {
       Lane($0, in: story).stretches.filter { $0.condition.isRibbon || $0.condition.isDown }
@@ -187,7 +196,15 @@ private struct Tangle {
       ? order.indices.dropFirst().count { !clients[given[$0]].isEmpty && hubs.isDisjoint(with: order[($0 - 1)...$0]) }
       : 0
     return cost(ofLinesIn: order) + Self.surcharges.wedgedClient * Double(wedged) + Self.costs.swap * Double(swaps)
-      + Self.costs.cut * Double(torn)
+      + Self.costs.cut * Double(torn) + Self.costOfScreen * Double(screens(in: order))
+  }
+
+  /// How many lanes stand between leaders and their walls.
+  private func screens(in order: [NodeID]) -> Int {
+    walledOff.reduce(0) { sum, wall in
+      guard let place = order.firstIndex(of: wall.leader) else { return sum }
+      return sum + (order.indices.filter { wall.others.contains(order[$0]) }.map { abs($0 - place) - 1 }.min() ?? 0)
+    }
   }
 
   private func cost(ofLinesIn order: [NodeID]) -> Double {

@@ -25,7 +25,7 @@ struct GistStrip {
       .withoutUnanswered(in: plain.story).arrows
     let isSteep = ZoomWindow.isSteep(plain)
     let enlarged = isSteep && plain.options.enlargements ? EnlargedGist(gist, in: plain) : nil
-    overview = enlarged?.overview ?? (isSteep ? plain : plain.untangled(for: fewer))
+    overview = enlarged?.overview ?? plain.untangled(for: fewer)
     (bystanders, zooms) = (enlarged?.bystanders, enlarged?.zooms ?? [])
     let lanes = overview.frame(gap: 0, bystanders: bystanders).order
     let between = overview.arrows.filter { lanes.contains($0.source) && lanes.contains($0.target) }

@@ -103,12 +103,16 @@ extension DrawnRun {
     showsIncidents && severance == nil && [.append, .ok, .no].contains(lost.messageClass)
   }
 
+  /// The first outage that is seen to begin or end, where one node leads throughout and the network is never cut.
+  private var outageUnderOneLeader: Outage? {
+    guard showsIncidents, facts.leaderships.count == 1, facts.cuts.isEmpty else { return nil }
+    return facts.outages.first { $0.isDown && !($0.stretch.isEarlier && $0.stretch.isOpen) }
+  }
+
   /// Where a node crashes under a leader that leads on: the first round that does without it, one that a request sets off at once if there is any, with the
   /// message that finds it down. Empty in any other run. O(messages).
   var roundWithoutFallen: [Arrow] {
-    guard showsIncidents, facts.leaderships.count == 1, facts.cuts.isEmpty,
-      let outage = facts.outages.first(where: \.isDown), !outage.stretch.isEarlier
-    else { return [] }
+    guard let outage = outageUnderOneLeader, !outage.stretch.isEarlier else { return [] }
     let futile = arrows.filter {
       $0.target == outage.node && $0.messageClass == .append && $0.fate == .lost(.down)
         && outage.stretch.holds(at: $0.end) && $0.start >= from
@@ -118,14 +122,15 @@ extension DrawnRun {
     return arrows.filter { $0.departure == first.departure && $0.messageClass == .append && !$0.isDuplicate }
   }
 
-  /// The first message of that leader which finds the node back, and its answer.
+  /// The first message of that leader which the node answers when it is back, and the answer.
   var reunionWithFallen: [Arrow] {
-    guard let futile = roundWithoutFallen.first(where: \.isDoomed),
-      let call = arrows.first(where: {
-        $0.start > futile.start && $0.target == futile.target && $0.messageClass == .append && $0.fate == .received
-      })
-    else { return [] }
-    return [call] + arrows.filter { $0.departure == call.arrival && $0.isAnswer }
+    guard let outage = outageUnderOneLeader, outage.stretch.isEarlier || !roundWithoutFallen.isEmpty else { return [] }
+    let calls = arrows.lazy.filter {
+      $0.end >= outage.stretch.to && $0.target == outage.node && $0.messageClass == .append && $0.fate == .received
+    }
+    let exchanges = calls.prefix(3).map { call in [call] + arrows.filter { $0.departure == call.arrival && $0.isAnswer }
+    }
+    return exchanges.first { $0.count > 1 && $0[0].start >= from } ?? []
   }
 
   /// Whether a new leader follows its first fault, and its headline is about no single moment.

@@ -46,7 +46,7 @@ extension Overview {
   /// next begins its view, from the first call for it to the news of it. Nil where nodes consent before they have entered that view.
   var viewChange: ZoomPanel? {
     let facts = story.facts
-    guard options.enlargements, story.mayRearrange, !story.keepsEnds, CausalChains.apply(to: story),
+    guard options.enlargements, story.mayRearrange, CausalChains.apply(to: story),
       facts.hasFaultsAmongPrimaries, facts.faults.count == 1, facts.leaderships.count == 2, facts.liars.isEmpty,
       facts.violations.isEmpty, let crash = facts.outages.first, crash.isDown, crash.stretch.isOpen,
       !story.arrows.contains(where: \.isLostByChance)
@@ -62,7 +62,7 @@ extension Overview {
   func viewChange(in window: ZoomWindow) -> Passage? {
     let facts = story.facts
     let leads = facts.leaderships.dropFirst().filter { window.contains($0.stretch.from) }
-    guard story.showsIncidents, story.mayRearrange, !story.keepsEnds, story.nodes.count > 5,
+    guard story.showsIncidents, story.mayRearrange, story.nodes.count > 5,
       facts.hasFaultsAmongPrimaries, leads.count == 1, var change = story.viewChange(to: leads[0])
     else { return nil }
     let ends = Set(change.arrows.flatMap { [$0.source, $0.target] })
@@ -107,7 +107,7 @@ extension Overview {
 extension DrawnRun {
   /// Where one backup without a disk recovers among five nodes and more, and nothing else goes wrong.
   var loneRecovery: Recovery? {
-    guard mayRearrange, !keepsEnds, facts.faults.count == 1, facts.leaderships.count == 1, facts.liars.isEmpty,
+    guard mayRearrange, facts.faults.count == 1, facts.leaderships.count == 1, facts.liars.isEmpty,
       facts.violations.isEmpty, let recovery = facts.recoveries.first, !recovery.stretch.isOpen,
       !arrows.contains(where: \.isLostByChance)
     else { return nil }

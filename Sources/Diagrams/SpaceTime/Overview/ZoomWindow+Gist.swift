@@ -130,7 +130,7 @@ extension ZoomWindow {
         let score =
           weight + shown - 4 * idle - 12 * excess - costsOfTears[tears] * (story.isAboutTakeover && tears > 1 ? 3 : 1)
         if weight > 0, hasMessagesSinceTear, !winsSecond(index + 1, in: steps, victories),
-          shown > (overwriting == nil ? 3 : 2),
+          shown > (story.keepsEnds ? 1 : overwriting == nil ? 3 : 2),
           score > best?.score ?? 0
         {
           best = (score, passage)

@@ -50,12 +50,20 @@ extension Panel {
   func labelledFan(_ arrow: Arrow) -> Fan {
     let isOneOfSeveral =
       story.showsChains || story.mayRearrange && !story.showsGist && axes.lanes.count > 5 && arrow.isAnswer
-      ? arrows.count { fan($0.arrow) == fan(arrow) } == 1 : story.showsGist && arrow.isAnswer
+      ? arrows.count { fan($0.arrow) == fan(arrow) } == 1 : story.showsGist && (arrow.isAnswer || isOfGathering(arrow))
     guard isOneOfSeveral, axes.orientation == .right, !speaksForItself(arrow) else { return fan(arrow) }
     let window = axes.time.windows.last { $0.from <= arrow.start }
     return Fan(
       source: arrow.target, start: window?.from ?? story.from, messageClass: arrow.messageClass, isLaden: false,
       only: nil)
+  }
+
+  /// Whether it is the only line of its step, and says to a node what others say to it too.
+  private func isOfGathering(_ arrow: Arrow) -> Bool {
+    arrow.messageClass == .other && arrows.count { $0.arrow.departure == arrow.departure } == 1
+      && arrows.lazy.map(\.arrow).filter { $0.target == arrow.target && $0.messageClass == .other }.allSatisfy {
+        ($0.type, $0.term, $0.detail) == (arrow.type, arrow.term, arrow.detail)
+      }
   }
 
   /// Whether what a label says of it is true of no other message.

@@ -78,7 +78,9 @@ extension DrawnRun {
     let done = isOfFault ? commandsDone(by: firstFault ?? .zero) : victory
     let asked = tellingRequests.first { !isOfFault || $0.at > done }?.at
     let settled = end(ofElectionWonAt: victory, before: [firstFault, asked].compactMap(\.self).min() ?? victory)
-    let told = caption.callouts.first { $0.at > max(settled, done) && !$0.isRoutine && !isRepeatedAfterFault($0) }?.at
+    let told = caption.callouts.first {
+      $0.at > max(settled, done) && !$0.isRoutine && !$0.setsScene && !isRepeatedAfterFault($0)
+    }?.at
     let trigger = [firstFault, asked, told].compactMap { $0 }.min() ?? to
     let round = arrows.first { $0.messageClass == .append && $0.start < trigger && trigger < $0.end }
     let isAsked = trigger == asked

@@ -27,13 +27,24 @@ extension DrawnRun {
     return story.showsGist ? story.withFirstCommits() : story
   }
 
-  /// Of a window on all nodes of a simulated run: whether the lines around its remarks cannot be followed. Who asks for a window wants
-  /// to see more, so that it has all messages as long as they can.
+  /// In usual latencies: across a page, the lines of a longer time stand too upright for words.
+  private static let longestCloseUp: Int64 = 20
+
+  /// Whether it is no close look at a moment, but a survey of some incident among five nodes and more, and of many rounds of their leader.
+  private var isLongWindow: Bool {
+    nodes.count > 4 && facts.hasRoles && to - from > typicalLatency * Self.longestCloseUp
+      && arrows.count > 2 * StoryPlan.few
+      && (nodes.count > SpaceTimeFigure.mostStoryLanes || told.contains { $0.at > from })
+  }
+
+  /// Of a window on all nodes of a simulated run: whether it is long, or the lines around its remarks cannot be followed. Who asks for
+  /// a window wants to see more, so that it has all messages as long as they can.
   var isTangle: Bool {
     guard !facts.isImported, !facts.header.isOrder, nodes.count == timeline.nodes.count, (4...12).contains(nodes.count)
     else { return false }
     // In so short a time every line is a fragment. What an adversary holds back, or brings other voters, may be no key message.
     guard to - from >= typicalLatency * 2, facts.adversary == nil, seen.membershipChanges.isEmpty else { return false }
+    if isLongWindow { return true }
     let knots = Knots(on: LaneOrder.arranged(nodes, cuts: facts.cuts.map(\.sides)), of: self)
     let reach = typicalLatency * 3
     return told.contains { remark in

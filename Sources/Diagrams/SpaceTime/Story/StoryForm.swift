@@ -33,7 +33,10 @@ struct StoryForm {
     guard (brief ?? whole).arrows.count <= mostBeforeFolding,
       !whole.hasMoreSigns(than: isForced ? mostSigns.forced : mostSigns.usual, hasClients: true)
     else { return nil }
-    if whole.keepsEnds { return layout(of: whole, in: whole, options, canvas, isForced: isForced)?.scene }
+    if whole.keepsEnds {
+      return bundled(whole, in: whole, options, canvas)
+        ?? layout(of: whole, in: whole, options, canvas, isForced: isForced)?.scene
+    }
     // In a strip the client has a lane for its tries.
     if whole.isRetried, whole.nodes.count > 4, options.enlargements, !isForced { return nil }
     let air = Elapsed(microseconds: whole.typicalLatency.microseconds / 2)
@@ -45,14 +48,7 @@ struct StoryForm {
     }
     func chain() -> Scene? { options.enlargements && options.nodes.isEmpty ? thinned(whole.alongLongChain) : nil }
     if options.enlargements, let busy = story.withoutUpkeep, let scene = thinned(busy) ?? chain() { return scene }
-    if options.enlargements, let speakers = story.withoutListeners,
-      let bundled = layout(of: speakers, in: whole, options, canvas, isForced: false)
-    {
-      // A bundle of two takes nearly the room of their lanes.
-      let isPair = speakers.nodes.count + 2 == story.nodes.count
-      let all = isPair ? layout(of: story, in: whole, options, canvas, isForced: false) : nil
-      return all.flatMap { $0.cost < bundled.cost + StoryFlaws.costOfBundle ? $0.scene : nil } ?? bundled.scene
-    }
+    if let scene = bundled(story, in: whole, options, canvas) { return scene }
     if options.enlargements, let scene = thinned(story.asWitnessed) { return scene }
     let few = options.enlargements ? story.withFewParticipants : nil
     // A gist has been thinned already.
@@ -60,6 +56,19 @@ struct StoryForm {
     return layout(of: story, in: whole, options, canvas, isForced: isForced)?.scene
       ?? (story.showsGist ? thinned(few) : nil)
       ?? chain()
+  }
+
+  /// The story with its listeners in a bundle, or on all lanes where they are two and that is nearly as clear: a bundle of two takes nearly
+  /// the room of their lanes. Nil where there are no listeners, or it is no story even without them.
+  private static func bundled(_ story: DrawnRun, in whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas)
+    -> Scene?
+  {
+    guard options.enlargements, let speakers = story.withoutListeners,
+      let bundled = layout(of: speakers, in: whole, options, canvas, isForced: false)
+    else { return nil }
+    let isPair = speakers.nodes.count + 2 == story.nodes.count
+    let all = isPair ? layout(of: story, in: whole, options, canvas, isForced: false) : nil
+    return all.flatMap { $0.cost < bundled.cost + StoryFlaws.costOfBundle ? $0.scene : nil } ?? bundled.scene
   }
 
   /// The best way to lay `part` out, with what its ``StoryFlaws`` cost; that is infinite where it is only the first that will do.
@@ -71,7 +80,7 @@ struct StoryForm {
     if !isForced {
       let isCut = story.facts.cuts.contains { $0.stretch.from < story.to && $0.stretch.to > story.from }
       let most =
-        story.isDistilled && !story.keepsEnds ? SpaceTimeFigure.mostDistilledLanes : SpaceTimeFigure.mostStoryLanes
+        story.isDistilled ? SpaceTimeFigure.mostDistilledLanes : SpaceTimeFigure.mostStoryLanes
       guard story.nodes.count <= most, !isCut, !story.hasBurstOfRequests else { return nil }
     }
     let callouts = SpaceTimeFigure.callouts(story, options).inOrderOfCrosses(in: story)

@@ -126,6 +126,10 @@ struct StoryPlan {
     if story.chosen != nil, !story.facts.hasGroups {
       return LaneOrder.choices(for: story, given, arrows: arrows, votes: .init(merging: 10), isEven: true)[0].order
     }
+    // Lines to nodes that are down would be most of what is seen.
+    if story.mayRearrange, story.facts.hasRoles, arrows.count(where: { $0.fate == .lost(.down) }) > few / 2 {
+      return nil
+    }
     guard story.mayRearrange || CausalChains.apply(to: story), arrows.count <= SpaceTimeFigure.mostStoryArrows,
       given.count > 4 || Knots(on: given, of: story).areMany(among: arrows, each: 0)
     else { return given }
