@@ -68,21 +68,25 @@ struct GrowthChart {
         drawn.causes.insert(.write)
         write.cause.draw(at: Point(time.position(write.at), y + 5), kind: .mark, node: name, on: &canvas)
       }
-      drawComplete(all[index], time, at: y - height / 2 + 4, on: &canvas)
+      drawComplete(all[index], most: most, time, at: y - height / 2 + 4, on: &canvas)
     }
     return y + 18
   }
 
-  /// "has all 60", from when on a replica does.
-  private func drawComplete(_ lacks: Steps, _ time: TimeMap, at y: Double, on canvas: inout Canvas) {
+  /// "has all 60", from when on a replica does; where that is too late for words, "has all at 2.9 s" above the last few that it lacks.
+  private func drawComplete(_ lacks: Steps, most: Int, _ time: TimeMap, at y: Double, on canvas: inout Canvas) {
     guard let last = lacks.last, last.count == 0, story.contains(last.at) else { return }
-    let x = time.position(last.at) + 6
+    func width(_ words: String) -> Double { canvas.width(words, size: Metrics.labelSize, weight: .semibold) }
+    var x = time.position(last.at) + 6
     let end = time.torn.first { $0.upperBound > x }?.lowerBound ?? time.end + 6
     // On a row of what a replica lacks, "all" alone would say the opposite.
-    let fitting = ["has all \(writes.count)", "has all"].first {
-      x + canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= end
+    var words = ["has all \(writes.count)", "has all"].first { x + width($0) <= end }
+    if words == nil, time.folds.isEmpty, case let dated = "has all at \(last.at)" {
+      x = end - width(dated)
+      let below = lacks[(lacks.lastIndex { time.position($0.at) <= x - 4 } ?? 0)...]
+      if x > time.start, below.allSatisfy({ $0.count * 4 <= most }) { words = dated }
     }
-    guard let words = fitting else { return }
+    guard let words else { return }
     canvas.text(
       words, size: Metrics.labelSize, weight: .semibold, color: canvas.theme.ink, at: Point(x, y), Tag(.label))
   }

@@ -80,7 +80,7 @@ struct Gist {
       if let cause = links.causality.cause(of: arrow) { kept.insert(cause.message) }
     }
     kept.subtract((links.rivalPreVotes + links.betweenLosers).map(\.message))
-    if let search = links.search {
+    if let search = LeaderSearch(in: story, links.causality) {
       kept.subtract((search.canvass + search.stragglers(beside: kept)).map(\.message))
       kept.formUnion(search.endorsements.map(\.message))
     }
@@ -100,7 +100,7 @@ struct Gist {
 
 extension DrawnRun {
   /// Whether it is of an empty round of a node that has led since before a window: that is the first only by the choice of the window.
-  fileprivate func isSampleOfRounds(_ arrow: Arrow) -> Bool {
+  func isSampleOfRounds(_ arrow: Arrow) -> Bool {
     keepsEnds && arrow.messageClass == .append && arrow.detail.isEmpty
       && facts.leaderships.contains { $0.node == arrow.source && $0.term == arrow.term && $0.stretch.isEarlier }
   }
@@ -120,7 +120,6 @@ private struct Links {
   @Boxed private var story: DrawnRun
   private let refusal: Gist.Refusal
   let causality: Causality
-  let search: LeaderSearch?
   /// The steps in which a node asks for votes while a rival does, in the same term or at about the same time.
   private let contested: Set<NodeStep>
   /// The steps in which a node asks for the votes that elect it.
@@ -131,7 +130,6 @@ private struct Links {
   init(_ story: DrawnRun, refusal: Gist.Refusal) {
     (self.story, self.refusal) = (story, refusal)
     causality = Causality(story)
-    search = LeaderSearch(in: story, causality)
     var fans: Set<NodeStep> = []
     let asks = story.arrows.filter {
       $0.messageClass == .ask && $0.term.isKnown && $0.fate == .received
@@ -166,7 +164,7 @@ private struct Links {
         firstRounds[arrow.message] = victory
       }
     }
-    for inquiry in search?.inquiries ?? [] {
+    for inquiry in LeaderSearch.inquiries(in: story, causality) {
       for arrow in inquiry { firstRounds[arrow.message] = inquiry[0].departure }
     }
     winning = Set(story.arrows.filter { $0.messageClass == .yes && causality.changesReceiver($0) }.map(origin))

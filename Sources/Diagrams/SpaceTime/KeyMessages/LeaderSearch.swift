@@ -44,24 +44,25 @@ struct LeaderSearch {
     }
   }
 
-  /// How nodes find a leader that is in office already, each in one chain: its word to that one, the answer on which it joins, its
-  /// report, and the history that it gets for that.
-  var inquiries: [[Arrow]] {
+  /// How nodes that look find a leader that is in office already, each in one chain: its word to that one, the answer on which it joins, its
+  /// report, and the history that it gets for that. They may have begun to look before a window.
+  static func inquiries(in story: DrawnRun, _ causality: Causality) -> [[Arrow]] {
     story.arrows.compactMap { answer in
       guard answer.messageClass == .other, causality.changesReceiver(answer), story.isOfLeaderInPower(answer),
-        let word = causality.cause(of: answer), word.source == answer.target, word.type == answer.type
+        let word = causality.cause(of: answer), word.source == answer.target, word.type == answer.type,
+        story.nodeEvents[word.source]?.last(where: { $0.kind == .state && $0.time < answer.end })?.role == .preCandidate
       else { return nil }
       let chain = sequence(first: answer) { last in causality.sent[last.arrival]?.first { $0.target == last.source } }
       return [word] + chain.prefix(3)
     }
   }
 
-  /// The messages of the type with which nodes look: all but the first word of those who ever lead, the ``inquiries``, losses by chance, and what a remark tells of.
+  /// The messages of the type with which nodes look: all but the first word of those who ever lead, the ``inquiries(in:_:)``, losses by chance, and what a remark tells of.
   var canvass: [Arrow] {
     let (types, leaders) = (
       Set(starts.compactMap { causality.sent[$0]?.first?.type }), story.facts.leaderships.map(\.node)
     )
-    let inquiries = Set(inquiries.joined())
+    let inquiries = Set(Self.inquiries(in: story, causality).joined())
     return story.arrows.filter {
       types.contains($0.type) && !inquiries.contains($0) && !told.contains($0.end) && !$0.isLostByChance
         && !story.endsLead($0)

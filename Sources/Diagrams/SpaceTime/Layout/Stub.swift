@@ -49,9 +49,10 @@ struct Stub {
 
 extension Panel {
   /// Among key messages with words: for the decisions, commits, steps and lines whose causes have no line. None where stages say what
-  /// nodes wait for, or the ribbon of a change of view.
+  /// nodes wait for, or the ribbon of a change of view; nor beside a ``Mesh``, which has those lines.
   func stubs(by layouter: ArrowLayouter) -> [Stub] {
-    guard story.showsChains, style.labels == .all, story.coins == nil, stagedStretches.isEmpty, quietStages.isEmpty
+    guard story.showsChains, style.labels == .all, story.coins == nil, story.witness == nil, stagedStretches.isEmpty,
+      quietStages.isEmpty
     else { return [] }
     let causality = Causality(story)
     var known = Set((arrows + backdrop).map(\.arrow.message))

@@ -25,12 +25,19 @@ struct GistStrip {
       .withoutUnanswered(in: plain.story).arrows
     let isSteep = ZoomWindow.isSteep(plain)
     let enlarged = isSteep && plain.options.enlargements ? EnlargedGist(gist, in: plain) : nil
-    overview = enlarged?.overview ?? plain.untangled(for: fewer)
+    // Upright and not enlarged, a leader's routine and what is lost of it would seem to be what a window is about.
+    let sparesRoutine = isSteep && enlarged == nil && plain.story.keepsEnds && plain.story.showsIncidents
+    func isSpared(_ arrow: Arrow) -> Bool {
+      sparesRoutine && arrow.isRoutine && plain.story.isSampleOfRounds(arrow) && !plain.story.endsLead(arrow)
+        && !plain.story.endsCandidacy(arrow)
+    }
+    overview =
+      enlarged?.overview ?? plain.untangled(for: fewer.filter { !isSpared($0) && !(sparesRoutine && $0.isLost) })
     (bystanders, zooms) = (enlarged?.bystanders, enlarged?.zooms ?? [])
     let lanes = overview.frame(gap: 0, bystanders: bystanders).order
     let between = overview.arrows.filter { lanes.contains($0.source) && lanes.contains($0.target) }
-    let wanted = Self.lines(of: gist, among: between, on: lanes, overview, above: zooms)
-    var losses = zooms.isEmpty ? [] : Self.commonLosses(among: wanted, in: overview)
+    let wanted = Self.lines(of: gist, among: between, on: lanes, overview, above: zooms).filter { !isSpared($0) }
+    var losses = zooms.isEmpty && !sparesRoutine ? [] : Self.commonLosses(among: wanted, in: overview)
     // Where losses are ticks, those that are enlarged have theirs too.
     let enlargedArrows = losses.isEmpty ? [] : zooms.flatMap(\.arrows)
     losses += between.filter { [story = overview.story] in
@@ -80,7 +87,7 @@ struct GistStrip {
 
   /// Under one leader, or where one takes over from another, a pill on each lane says who has heard of it; many columns of them say nothing.
   private static func terms(of story: DrawnRun, lanes: Int, isEnlarged: Bool) -> Panel.Style.Terms {
-    guard isEnlarged else { return lanes > 6 ? .ofCandidates : .all }
+    guard isEnlarged else { return lanes > 6 && !story.facts.elections.isEmpty ? .ofCandidates : .all }
     if story.hasFlappingLinks { return .none }
     if story.isDuel { return .own }
     let isTakeover = story.facts.leaderships.count > 1 && story.facts.elections.count { story.contains($0.start) } == 1

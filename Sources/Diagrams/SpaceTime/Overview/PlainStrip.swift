@@ -221,12 +221,17 @@ struct PlainStrip {
     return isOneLine ? routine + heaped + victories + echoes : []
   }
 
-  /// What is left of a round that has set out before a window, where all of that would lie among the first pills.
+  /// What is left of a round that has set out before a window, where all of that would lie among the first pills; and the first pixels
+  /// of one that sets out at its end.
   private var scraps: [Arrow] {
-    let story = overview.story
+    let (story, time) = (overview.story, overview.time)
     guard overview.options.gist, story.hasRoutineReplies, !story.facts.isImported else { return [] }
-    let early = lines.filter { $0.isRoutine && $0.detail.isEmpty && $0.start < story.from && $0.landing >= story.from }
-    return early.allSatisfy(overview.isAmongFirstPills) ? early : []
+    let empty = lines.filter {
+      ($0.isRoutine || $0.fate == .lost(.down) && $0.messageClass == .append) && $0.detail.isEmpty
+    }
+    let early = empty.filter { $0.isRoutine && $0.start < story.from && $0.landing >= story.from }
+    let late = story.clippedRounds.filter { time.end - time.position($0.start) < Self.slants.ofFans }
+    return (early.allSatisfy(overview.isAmongFirstPills) ? early : []) + empty.filter(late.contains)
   }
 
   /// Takes away the messages that neither leave nor end in a window, where they outnumber its lanes, and returns them: such a line shows

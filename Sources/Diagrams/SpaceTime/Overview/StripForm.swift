@@ -110,6 +110,7 @@ struct StripForm {
     (style.witness, style.backdrop) = (witness, backdrop)
     style.setsOffCrashes = story.hasCrossesLikeCrashes(among: lines + zooms.flatMap(\.arrows))
     style.measuredBelow = story.toldTimeouts.filter { timeout in zooms.contains { $0.has(timeout) } }
+    style.oddValue = zooms.first?.oddValue
     style.electedUnseen = electedUnseen
     style.isAboveMilliseconds = !story.facts.isImported && !zooms.isEmpty && zooms.allSatisfy(\.isInMilliseconds)
     let (panel, bottom) = frame.drawPanel(

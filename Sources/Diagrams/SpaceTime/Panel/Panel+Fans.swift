@@ -45,12 +45,14 @@ extension Panel {
       only: speaksForItself(arrow) ? arrow.message : nil)
   }
 
-  /// The fan with which a message shares its label. In a gist whose time runs right the answers of one kind to one node are one: they end close together.
+  /// The fan with which a message shares its label. In a gist whose time runs right the answers of one kind to one node are one: they end close together,
+  /// as do the reports with which nodes join a leader.
   /// In causal chains, all single lines of one kind to one node; among six lanes and more, all single answers.
   func labelledFan(_ arrow: Arrow) -> Fan {
+    if isLabelledGist, !speaksForItself(arrow), let first = firstOfGathering(with: arrow) { return fan(first) }
     let isOneOfSeveral =
       story.showsChains || story.mayRearrange && !story.showsGist && axes.lanes.count > 5 && arrow.isAnswer
-      ? arrows.count { fan($0.arrow) == fan(arrow) } == 1 : story.showsGist && (arrow.isAnswer || isOfGathering(arrow))
+      ? arrows.count { fan($0.arrow) == fan(arrow) } == 1 : story.showsGist && arrow.isAnswer
     guard isOneOfSeveral, axes.orientation == .right, !speaksForItself(arrow) else { return fan(arrow) }
     let window = axes.time.windows.last { $0.from <= arrow.start }
     return Fan(
@@ -58,12 +60,14 @@ extension Panel {
       only: nil)
   }
 
-  /// Whether it is the only line of its step, and says to a node what others say to it too.
-  private func isOfGathering(_ arrow: Arrow) -> Bool {
-    arrow.messageClass == .other && arrows.count { $0.arrow.departure == arrow.departure } == 1
-      && arrows.lazy.map(\.arrow).filter { $0.target == arrow.target && $0.messageClass == .other }.allSatisfy {
-        ($0.type, $0.term, $0.detail) == (arrow.type, arrow.term, arrow.detail)
-      }
+  /// Of a single line that is no answer, vote or entry: the first of those that say the same to its target, itself included.
+  private func firstOfGathering(with arrow: Arrow) -> Arrow? {
+    guard arrow.messageClass == .other, arrows.count(where: { $0.arrow.departure == arrow.departure }) == 1 else {
+      return nil
+    }
+    return arrows.lazy.map(\.arrow).first {
+      ($0.target, $0.type, $0.term, $0.detail) == (arrow.target, arrow.type, arrow.term, arrow.detail)
+    }
   }
 
   /// Whether what a label says of it is true of no other message.

@@ -342,6 +342,7 @@ extension Panel {
       .stopped where style.isOfPostMortem && story.seen.handovers.contains { $0.node == lane.node }:
       return nil
     case .stopped: deed = ("stops", theme.ink)
+    case .paused where isToldInMargin(stretch.from): return nil
     case .paused: deed = ("pauses", theme.ink)
     case .up(.leader) where style.isOverview && !lane.restarts.contains(stretch.from):
       if namesTermsInRibbons || ribbonsSayWhoLeads, !needsWordsBeside(stretch) { return nil }

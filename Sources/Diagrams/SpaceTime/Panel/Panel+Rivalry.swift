@@ -9,16 +9,15 @@ extension Panel {
   /// The lines that carry the rarer of two such values, among the key messages of a plot that tints nothing else.
   ///
   /// - Parameter known: the value, where an earlier plot has chosen it.
-  static func rivals(among layouts: [ArrowLayout], _ known: String?) -> [ArrowLayout] {
-    let tales = secondTales(among: layouts)
-    let laden = layouts.filter { ($0.arrow.saysDetail || $0.arrow.isTelling) && !$0.arrow.detail.isEmpty }
-    if let known { return laden.filter { $0.arrow.detail == known } }
-    let arrows = laden.map(\.arrow).inOrderOfSending
+  static func rivals(among lines: [Arrow], _ known: String?) -> [Arrow] {
+    let laden = lines.filter { ($0.saysDetail || $0.isTelling) && !$0.detail.isEmpty }
+    if let known { return laden.filter { $0.detail == known } }
+    let arrows = laden.inOrderOfSending
     let counts = Dictionary(arrows.map { ($0.detail, 1) }, uniquingKeysWith: +)
     guard counts.count == 2, let first = arrows.first(where: { counts[$0.detail] == counts.values.max() })?.detail
-    else { return tales }
-    let seconds = laden.filter { $0.arrow.detail != first }
-    let areAtOnce = seconds.map(\.arrow).contains { second in
+    else { return secondTales(among: lines) }
+    let seconds = laden.filter { $0.detail != first }
+    let areAtOnce = seconds.contains { second in
       arrows.contains { $0.detail == first && $0.type == second.type && $0.start < second.end && second.start < $0.end }
     }
     return areAtOnce ? seconds : []
@@ -32,15 +31,14 @@ extension Panel {
   }
 
   /// Beside other values: the lines with the second of the two tales of each equivocation, and those that quote it.
-  private static func secondTales(among layouts: [ArrowLayout]) -> [ArrowLayout] {
-    let broadcasts = Dictionary(grouping: layouts.map(\.arrow).filter(\.isTelling).inOrderOfSending, by: \.departure)
+  private static func secondTales(among lines: [Arrow]) -> [Arrow] {
+    let broadcasts = Dictionary(grouping: lines.filter(\.isTelling).inOrderOfSending, by: \.departure)
     let pairs = broadcasts.values.filter { Set($0.map(\.detail)).count == 2 }
     let firsts = Set(pairs.map { $0[0].detail })
     let seconds = Set(pairs.joined().map(\.detail)).subtracting(firsts)
     guard seconds.count <= 2 else { return [] }
-    return layouts.filter { layout in
-      layout.arrow.isTelling
-        && seconds.contains { layout.arrow.detail == $0 || layout.arrow.detail.hasSuffix(" " + $0) }
+    return lines.filter { line in
+      line.isTelling && seconds.contains { line.detail == $0 || line.detail.hasSuffix(" " + $0) }
     }
   }
 }
@@ -51,6 +49,16 @@ extension Panel {
 
   /// Of lies, and of the rarer of two values: that of what goes wrong where somebody lies, else that of what a client wants.
   func oddColor(_ theme: Theme) -> Color { story.facts.liars.isEmpty ? theme.client : theme.fail }
+}
+
+extension ZoomPanel {
+  /// The second tale of a liar, where its lines and stages have a colour of their own: so have those stages above it.
+  var oddValue: String? {
+    guard part.showsChains, !part.facts.equivocations.isEmpty, part.coins == nil else { return nil }
+    let seconds = Panel.rivals(among: arrows, nil)
+    return seconds.contains(where: \.isTelling) && arrows.allSatisfy { $0.lie == nil || $0.isTelling }
+      ? seconds.first?.detail : nil
+  }
 }
 
 extension DrawnRun {

@@ -204,8 +204,10 @@ struct Panel {
     lies = mayTint ? Self.lies(among: self.arrows) : []
     // Where coins are tossed, the pills tell the values apart.
     let hasRivals = story.showsChains && story.hasContest && story.coins == nil
-    let seconds =
-      style.labels == .all && lies.isEmpty && hasRivals ? Self.rivals(among: self.arrows, style.oddValue) : []
+    let rarer =
+      style.labels == .all && lies.isEmpty && hasRivals
+      ? Self.rivals(among: self.arrows.map(\.arrow), style.oddValue) : []
+    let seconds = self.arrows.filter { rarer.contains($0.arrow) }
     rivals = mayTint ? seconds : []
     tallies = story.showsChains && style.labels == .all ? story.tallies(of: self.arrows.map(\.arrow)) : [:]
     oddOnes = Set((story.showsChains ? lies + seconds : []).map(\.arrow.message))

@@ -33,8 +33,7 @@ extension DrawnRun {
   /// Whether it is no close look at a moment, but a survey of some incident among five nodes and more, and of many rounds of their leader.
   private var isLongWindow: Bool {
     nodes.count > 4 && facts.hasRoles && to - from > typicalLatency * Self.longestCloseUp
-      && arrows.count > 2 * StoryPlan.few
-      && (nodes.count > SpaceTimeFigure.mostStoryLanes || told.contains { $0.at > from })
+      && arrows.count > 2 * StoryPlan.few && told.contains { $0.at > from }
   }
 
   /// Of a window on all nodes of a simulated run: whether it is long, or the lines around its remarks cannot be followed. Who asks for

@@ -262,8 +262,9 @@ struct StoryPlan {
     }
     // A window has none, and one fold more for the time up to its end.
     let bands = story.keepsEnds ? -1 : (story.from > .zero ? 1 : 0) + (story.to < story.facts.end ? 1 : 0)
-    // A node that is back waits for the next round.
-    let waits = story.reunionWithFallen.isEmpty ? 0 : 1
+    // A node that is back waits for the next round, or for an election.
+    let isBack = story.facts.outages.contains { !$0.stretch.isOpen && story.contains($0.stretch.to) }
+    let waits = isBack && story.showsIncidents ? 1 : 0
     let mostFolds = story.showsGist && !takesAnyHeight ? Self.mostFolds.gist + waits - bands : Self.mostFolds.all
     while true {
       let columns = grid.columns == 1 ? [whole] : Self.halves(of: whole, folding, scale: scale)
