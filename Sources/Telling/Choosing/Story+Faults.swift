@@ -111,8 +111,9 @@ extension Story {
         outage.node)
       var falls = GoesDown(outage: outage, hasLeft: hasLeft ?? false, fullDisk: facts.fullDisk(behind: outage))
       falls.lead = lead(pausedThroughout: outage)
-      // The subtitle says it, and room beside many lanes is better spent on a principle.
-      falls.tellsFate = outage.kind != .crash || !needsExplaining || facts.isImported || facts.faults.count > 1
+      // The subtitle or the lane says it, and room beside many lanes is better spent on a principle.
+      falls.tellsFate =
+        outage.kind != .crash || !needsExplaining || facts.isImported || facts.faults.count > 1 && !isAboutIncidents
       let isLesson = index == 0 && isBorneAlone(outage)
       let sentence =
         onlyLapse(begunBy: outage).map { TakesMajority(fault: falls, lapse: $0) }
@@ -150,6 +151,12 @@ extension Story {
       lapse.stretch.from == outage.stretch.from
     {
       return lapse
+    }
+    // Where nobody votes, nothing else says why no view begins any more.
+    if isAboutIncidents, facts.hasFaultsAmongPrimaries, facts.supermajority == nil, let last = facts.lapsesOfMajority.last,
+      last.stretch.isOpen, last.stretch.from == outage.stretch.from
+    {
+      return last
     }
     guard outage.ledTerm == nil,
       let lapse = facts.lapsesOfMajority.first(where: { $0.stretch.from == outage.stretch.from && !$0.stretch.isOpen })

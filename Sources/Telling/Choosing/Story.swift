@@ -61,7 +61,7 @@ struct Story {
     for draft in ranked where kept.count < most {
       if told.insert(draft.element.sentence.told(in: words)).inserted { kept.append(draft) }
     }
-    return inOrderOfEvents(withRest(kept.sorted { $0.offset < $1.offset }.map(\.element) + noteRemarks()))
+    return inOrderOfEvents(withRest(withOverlapsToldOnce(kept.sorted { $0.offset < $1.offset }.map(\.element)) + noteRemarks()))
   }
 
   /// The same remarks, with those marked that tell what the headline says: that which it is about, the falls, the deposition and the victory that it
@@ -214,6 +214,19 @@ struct Story {
     drafts += sendingRemarks(beside: withoutRepeats(drafts))
     // What was over when the part that is told begins is no news.
     return withoutRepeats(drafts.filter { $0.at >= facts.begin && isShown($0.node) && isOfShown($0.sentence) })
+  }
+
+  /// Who takes office beside another does not say so where the next remark does.
+  private func withOverlapsToldOnce(_ drafts: [Draft]) -> [Draft] {
+    let told = drafts.compactMap { ($0.sentence as? SeveralLead)?.overlap }
+    return drafts.map { draft in
+      guard var office = draft.sentence as? TakesOffice, office.step != nil, told.contains(where: { $0 == office.overlap })
+      else { return draft }
+      var draft = draft
+      office.overlap = nil
+      draft.sentence = office
+      return draft
+    }
   }
 
   /// How many more outages there are depends on which of them are told.

@@ -106,7 +106,7 @@ struct OfficePassed: Headline {
 /// "G becomes coordinator beside I."
 struct TakesOffice: Remark {
   let leadership: Leadership
-  let overlap: Overlap?
+  var overlap: Overlap?
   /// Where it only goes on with what it was before it fell.
   let outage: Outage?
   /// Where the node says itself how it begins.
