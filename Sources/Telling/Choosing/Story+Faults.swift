@@ -153,7 +153,8 @@ extension Story {
       return lapse
     }
     // Where nobody votes, nothing else says why no view begins any more.
-    if isAboutIncidents, facts.hasFaultsAmongPrimaries, facts.supermajority == nil, let last = facts.lapsesOfMajority.last,
+    if isAboutIncidents, facts.hasFaultsAmongPrimaries, facts.supermajority == nil,
+      let last = facts.lapsesOfMajority.last,
       last.stretch.isOpen, last.stretch.from == outage.stretch.from
     {
       return last

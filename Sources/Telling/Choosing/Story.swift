@@ -61,7 +61,8 @@ struct Story {
     for draft in ranked where kept.count < most {
       if told.insert(draft.element.sentence.told(in: words)).inserted { kept.append(draft) }
     }
-    return inOrderOfEvents(withRest(withOverlapsToldOnce(kept.sorted { $0.offset < $1.offset }.map(\.element)) + noteRemarks()))
+    return inOrderOfEvents(
+      withRest(withOverlapsToldOnce(kept.sorted { $0.offset < $1.offset }.map(\.element)) + noteRemarks()))
   }
 
   /// The same remarks, with those marked that tell what the headline says: that which it is about, the falls, the deposition and the victory that it
@@ -220,7 +221,8 @@ struct Story {
   private func withOverlapsToldOnce(_ drafts: [Draft]) -> [Draft] {
     let told = drafts.compactMap { ($0.sentence as? SeveralLead)?.overlap }
     return drafts.map { draft in
-      guard var office = draft.sentence as? TakesOffice, office.step != nil, told.contains(where: { $0 == office.overlap })
+      guard var office = draft.sentence as? TakesOffice, office.step != nil,
+        told.contains(where: { $0 == office.overlap })
       else { return draft }
       var draft = draft
       office.overlap = nil

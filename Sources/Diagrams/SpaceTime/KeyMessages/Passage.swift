@@ -330,7 +330,7 @@ struct Passage {
     let doPart = round.allSatisfy { far in
       let near = round.first { 2 * lanes.way(of: $0) == lanes.way(of: far) }
       return near.map {
-        abs((($0.end - $0.start) * 2 - (far.end - far.start)).microseconds) * 2 > story.typicalLatency.microseconds
+        abs((($0.end - $0.start) * 2 - (far.end - far.start)).microseconds) * 6 > story.typicalLatency.microseconds
       } ?? true
     }
     return !greeting.isLost && losers.isEmpty && isAlone && doPart && round.allSatisfy { abs(lanes.way(of: $0)) <= 2 }

@@ -183,7 +183,7 @@ struct PlainStrip {
 
   /// Takes from the lines what is routine, stands in the table, is one of many from all to all, or is better a tick.
   ///
-  /// - Returns: those that the legend has yet to count. Below incidents it has one line for all that is left out.
+  /// - Returns: those that the legend has yet to count. Below incidents and many nodes it has one line for all that is left out.
   private mutating func spareCrowds(_ allToAll: Set<Int>) -> [Arrow] {
     let isEnlarged = !zooms.isEmpty
     let tabled = isEnlarged ? votes?.messages ?? [] : []
@@ -209,7 +209,7 @@ struct PlainStrip {
       } : []
     lines.removeAll(where: unfinished.contains)
     if !ticked.isEmpty, overview.story.showsIncidents { heaped += leaveToWallsAndPauses() }
-    let isOneLine = overview.story.showsIncidents && isEnlarged && hiddenVotes.isEmpty
+    let isOneLine = (overview.story.showsIncidents || overview.story.mayRearrange) && isEnlarged && hiddenVotes.isEmpty
     if !isOneLine {
       leftOut = Self.legend(
         counting: (routine + heaped, victories, hiddenVotes, surplus), in: overview, isEnlarged: isEnlarged)

@@ -1,0 +1,67 @@
+import Diagrams
+import Facts
+import Scenes
+import Testing
+import Timelines
+
+/// What a picture has to say, it says once and in one way.
+struct SaidOnceTests: SpaceTimeCases {
+  @Test func `the crash that leaves primaries no majority says so, and no crash that it lasts`() throws {
+    for seed in 0..<4 as Range<UInt64> {
+      let events = [500, 1_100, 1_800].map { "at: \($0)ms, crash: leader" }
+      let scene = try scene(ownRun(of: "viewstamped", seed: seed, nodes: 5 + Int(seed % 2), seconds: 4, events))
+      #expect(scene.saysWhole("No node reaches a majority from here on"), "seed \(seed)")
+      #expect(!scene.saysWhole("still down"), "seed \(seed)")
+    }
+  }
+
+  @Test func `two primaries are told once`() throws {
+    for seed in 0..<5 as Range<UInt64> {
+      let events = ["at: 500ms, partition: [[leader], [others]]", "at: 1300ms, heal: all"]
+      let scene = try scene(ownRun(of: "viewstamped", seed: seed, seconds: 2, events))
+      #expect(scene.saysWhole("Two primaries for") != scene.saysWhole("is primary too"), "seed \(seed)")
+    }
+  }
+
+  @Test func `no message is both a hairline and the end of an undrawn one`() throws {
+    let meshes = try pictures(of: "lamport-clocks").filter { !meshed(in: $0.scene).isEmpty }
+    try #require(!meshes.isEmpty)
+    for (_, scene, call) in meshes { #expect(!scene.items.contains { $0.tag.style == "stub" }, "\(call)") }
+  }
+
+  @Test func `a stage with the second value of a liar has its colour above the enlargement too`() throws {
+    func isTinted(_ scene: Scene) -> Bool {
+      scene.items.contains { item in
+        guard item.tag.kind == .ribbon, case .fill(_, let color) = item.shape else { return false }
+        return color == Theme.light.failFill
+      }
+    }
+    let tinted = try pictures(of: "pbft-lying-primary").filter { isTinted($0.scene) }
+    let enlarged = tinted.filter { overview(of: $0.scene).saysWhole("pre-prepared no-op") }
+    try #require(enlarged.count > 2)
+    for (_, scene, call) in enlarged { #expect(isTinted(overview(of: scene)), "\(call)") }
+  }
+
+  @Test(arguments: ["bully-crash", "pbft-lying-primary"])
+  func `above an enlargement of many nodes, one entry of the legend says what is left out`(name: String) throws {
+    for (_, scene, call) in try pictures(of: name, seeds: 1) {
+      #expect(!(scene.saysWhole("not in the overview:") && scene.saysWhole("not drawn: the")), "\(call)")
+    }
+  }
+
+  @Test func `a replica that has all items late says when`() throws {
+    let facts = RunFacts(of: try run("crdt-growing-set", seed: 69_611, ["nodes": "9"]), in: library)
+    let scene = try Figure.named("convergence").scene(facts, FigureOptions(), FixedTextMeasurer())
+    let said = words(in: scene) { $0.kind == .label }.filter { $0.hasPrefix("has all") }
+    #expect(said.count == 9 && said.contains("has all at 2.9 s") && scene.lintFailures.isEmpty)
+  }
+
+  @Test func `a restart before an election does not squeeze that flat`() throws {
+    let run = try run("raft-witness", seed: 25_322, ["nodes": "9"])
+    let scene = try scene(run)
+    let votes = straightLines(in: scene) { $0.kind == .arrow }.filter {
+      $0.tag.message.map { run.message(MessageID($0)).messageClass } == .yes
+    }
+    #expect(runsDown(scene) && votes.map(\.line.bounds.height).max() ?? 0 > 60)
+  }
+}
