@@ -80,7 +80,7 @@ struct LongWindowTests: SpaceTimeCases {
 
   // MARK: Zab
 
-  @Test func `behind a cut a Zab node says once that it looks in vain, and then that it follows again`() throws {
+  @Test func `behind a cut a Zab node says once that it still looks, and then that it follows again`() throws {
     for seed in Self.seeds {
       let run = try ownRun(of: "zab-ensemble", seed: seed, seconds: 2, Self.cut)
       let (searches, returns) = (notes("asks-again", in: run), notes("rejoins", in: run))

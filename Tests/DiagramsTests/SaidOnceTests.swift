@@ -49,6 +49,46 @@ struct SaidOnceTests: SpaceTimeCases {
     }
   }
 
+  @Test func `of a broadcast that a wall stops, an enlargement has a few lines`() throws {
+    var stopped = 0
+    for seed in 0..<6 as Range<UInt64> {
+      let events = [
+        "at: 10ms, propose: x=1, to: etcd-1", "at: 26ms, partition: [[etcd-1, etcd-3], [others]]",
+        "at: 476ms, heal: all",
+      ]
+      let run = try ownRun(of: "pbft", seed: seed, nodes: 8, seconds: 1, events)
+      let lines = drawn(in: try scene(run))
+      let dropped = run.events.filter { $0.kind == .drop && lines.contains(Int($0.message.index)) }
+      #expect(dropped.count < 12, "seed \(seed)")
+      stopped += dropped.count
+    }
+    #expect(stopped > 3)
+  }
+
+  @Test func `rounds that a wall keeps from many nodes are crosses at it, and no fringe on their lanes`() throws {
+    for seed in 0..<5 as Range<UInt64> {
+      let events = ["at: 330ms, partition: [[leader], [others]]", "at: 780ms, heal: all"]
+      #expect(
+        try !scene(ownRun(of: "bully", seed: seed, seconds: 1, events)).saysWhole("heartbeat lost"), "seed \(seed)")
+    }
+  }
+
+  @Test func `the first loss of a transaction among many nodes has a remark`() throws {
+    var seen = 0
+    for seed in 0..<15 as Range<UInt64> {
+      let run = try ownRun(
+        of: "two-phase-commit", seed: seed, seconds: 1, loss: 6, ["at: 10ms, propose: x=1, to: etcd-1"])
+      guard run.events.contains(where: { $0.kind == .drop }), case let scene = try scene(run), runsDown(scene) else {
+        continue
+      }
+      var remarks = scene
+      remarks.items.removeAll { [.title, .subtitle].contains($0.tag.kind) }
+      #expect(remarks.saysWhole("is lost"), "seed \(seed)")
+      seen += 1
+    }
+    #expect(seen > 3)
+  }
+
   @Test func `a replica that has all items late says when`() throws {
     let facts = RunFacts(of: try run("crdt-growing-set", seed: 69_611, ["nodes": "9"]), in: library)
     let scene = try Figure.named("convergence").scene(facts, FigureOptions(), FixedTextMeasurer())

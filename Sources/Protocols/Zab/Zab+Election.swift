@@ -34,6 +34,8 @@ extension Zab {
     var isFinalizing = false
     /// Whether its vote has been said a second time.
     var isOverdue = false
+    /// Whether it has ended with the word of the node that it follows, and not by its own count.
+    var isTold = false
 
     init(round: Int, nodes: Int) { (self.round, votes) = (round, Array(repeating: nil, count: nodes)) }
   }
@@ -64,7 +66,7 @@ extension Zab {
 
   mutating func askAgain(_ turn: inout Turn<Message, Timer>) {
     if !election.isOverdue, election.votes.count(where: { $0 != nil }) < quorum {
-      turn.recordMilestone("asks-again", "looks for a leader in vain: no majority has sent it a vote, so it asks again")
+      turn.recordMilestone("asks-again", "still looks for a leader: it counts no majority for its vote, and asks again")
     }
     election.isOverdue = true
     notifyAll(&turn)
@@ -83,6 +85,7 @@ extension Zab {
     }
     if notification.isSettled, notification.vote.node == source {
       election.votes[Int(me.index)] = notification.vote
+      election.isTold = true
       return settle(&turn)
     }
     if notification.isSettled, notification.round != election.round { return }

@@ -81,7 +81,7 @@ extension Zab {
     _ epoch: Term, _ history: SharedList<CommandLog.Entry>, from source: NodeID, _ turn: inout Turn<Message, Timer>
   ) {
     guard case .following(source, let isSynchronised) = phase, epoch >= acceptedEpoch else { return }
-    if !isSynchronised { noteReturn(to: source, in: epoch, &turn) }
+    if !isSynchronised, election.isTold { noteReturn(to: source, in: epoch, &turn) }
     let isNew = epoch > currentEpoch || history.count > log.count
     (acceptedEpoch, currentEpoch, taken) = (epoch, epoch, history.count)
     enter(.following(source, isSynchronised: true), Cause("takes the history of", source, turn), &turn)
@@ -90,7 +90,7 @@ extension Zab {
     turn.send(.ack(epoch, log.count, isPong: false), to: source)
   }
 
-  /// Of a node that has been away, and has had no part in the election of the leader that it finds.
+  /// Of a node that is told who leads, and has had that epoch before, or has looked for long or since a restart and not promised it.
   private func noteReturn(to leader: NodeID, in epoch: Term, _ turn: inout Turn<Message, Timer>) {
     let hasRestarted = election.round == 1 && currentEpoch > Term(0)
     if epoch == currentEpoch {

@@ -210,6 +210,9 @@ struct Story {
       drafts += lossRemarks().map {
         isAnswered ? Draft($0.sentence, at: $0.at, node: $0.node, Weight.answeredLoss) : $0
       }
+    } else if facts.transaction != nil, needsExplaining, facts.faults.isEmpty, facts.firstLosses.first?.cause == .loss {
+      // A transaction needs every message, and among many lanes a cross does not say for whom one was.
+      drafts += lossRemarks().prefix(1).map { Draft($0.sentence, at: $0.at, node: $0.node, Weight.answeredLoss) }
     }
     drafts += gatheringRemarks(beside: withoutRepeats(drafts))
     drafts += sendingRemarks(beside: withoutRepeats(drafts))
@@ -217,12 +220,12 @@ struct Story {
     return withoutRepeats(drafts.filter { $0.at >= facts.begin && isShown($0.node) && isOfShown($0.sentence) })
   }
 
-  /// Who takes office beside another does not say so where the next remark does.
+  /// Who takes office beside another does not say so where a remark of that instant tells of both.
   private func withOverlapsToldOnce(_ drafts: [Draft]) -> [Draft] {
     let told = drafts.compactMap { ($0.sentence as? SeveralLead)?.overlap }
     return drafts.map { draft in
       guard var office = draft.sentence as? TakesOffice, office.step != nil,
-        told.contains(where: { $0 == office.overlap })
+        told.contains(where: { $0 == office.overlap && $0.stretch.from == draft.at })
       else { return draft }
       var draft = draft
       office.overlap = nil

@@ -24,10 +24,13 @@ struct Arrangement {
   }
 
   private static func ofGist(_ story: DrawnRun, _ given: [NodeID], isFixed: Bool) -> [Arrangement] {
+    let isLossy = story.timeline.nodes.count > 4 && story.arrows.count(where: \.isLostByChance) > 5
     func gist(_ refusal: Gist.Refusal) -> [Arrow] {
       let gist = Gist(of: story, refusal: refusal, sparesGreetings: true)
       // A heartbeat that nobody misses is not worth two tears.
-      let harmless = gist.exchanges.filter { story.showsIncidents && story.withoutHarmlessLosses($0) == nil }
+      let harmless = gist.exchanges.filter {
+        (story.showsIncidents || isLossy) && story.withoutHarmlessLosses($0) == nil
+      }
       let spared = Set(harmless.flatMap(\.arrows))
       return gist.arrows.filter { !spared.contains($0) && given.contains($0.source) && given.contains($0.target) }
     }

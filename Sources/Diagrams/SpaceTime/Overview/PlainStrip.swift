@@ -208,7 +208,8 @@ struct PlainStrip {
         ($0.fate == .onItsWay || story.keepsEnds && $0.landing > story.to) && $0.lie == nil
       } : []
     lines.removeAll(where: unfinished.contains)
-    if !ticked.isEmpty, overview.story.showsIncidents { heaped += leaveToWallsAndPauses() }
+    let isOfManyLed = overview.story.mayRearrange && overview.story.facts.hasRoles
+    if !ticked.isEmpty, overview.story.showsIncidents || isOfManyLed { heaped += leaveToWallsAndPauses() }
     let isOneLine = (overview.story.showsIncidents || overview.story.mayRearrange) && isEnlarged && hiddenVotes.isEmpty
     if !isOneLine {
       leftOut = Self.legend(

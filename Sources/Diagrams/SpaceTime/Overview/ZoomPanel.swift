@@ -61,11 +61,13 @@ struct ZoomPanel {
     let late =
       story.sparesCrowds && chosen == nil
       ? shown.filter { $0.isAnswer && $0.fate == .received && $0.landing > window.to && !surplus.contains($0) } : []
-    arrows = shown.filter { !surplus.contains($0) && !late.contains($0) }
+    let walled = story.sparesCrowds && chosen == nil ? Self.broomsAtWalls(among: shown, on: order, in: story) : []
+    arrows = shown.filter { !surplus.contains($0) && !late.contains($0) && !walled.contains($0) }
     omitted =
       undrawn.isEmpty
       ? [] : [undrawn.allSatisfy { $0.messageClass == .ok } ? "routine replies" : "some routine messages"]
     if !late.isEmpty { omitted.append("later answers") }
+    if !walled.isEmpty { omitted.append("most of what the cut stops") }
     if !waiting.isEmpty { omitted.append("what reaches a paused node later") }
     if !surplus.isEmpty { omitted.append("most of what all send to all") }
     let clients = part.localEvents.map(\.event).filter { $0.kind == .request || $0.kind == .response }
@@ -83,7 +85,7 @@ struct ZoomPanel {
     let gap = Self.gap(between: order, of: part)
     let torn = RightFrame(
       part, order: order, from: window.from, to: window.to,
-      folding: (arrows, undrawn + waiting + surplus + late, repeats),
+      folding: (arrows, undrawn + waiting + surplus + late + walled, repeats),
       start: start,
       width: width, gap: gap)
     // Tears may leave so little that it would show the rounding of stamps.
@@ -95,6 +97,22 @@ struct ZoomPanel {
     // It has no row for crowds of cuts.
     guard part.cuts(on: frame.time).crowds.isEmpty else { return nil }
     guard 2 * (frame.time.end - frame.time.start) >= width - Metrics.rightEnd - start else { return nil }
+  }
+
+  /// Of each broadcast of which a wall stops more than three lines, all but that to the nearest lane on either side: their crosses would be a blot.
+  private static func broomsAtWalls(among arrows: [Arrow], on lanes: [NodeID], in story: DrawnRun) -> [Arrow] {
+    let stopped = arrows.filter {
+      $0.fate == .lost(.partition) && $0.lie == nil && !$0.isTelling
+        && !story.isStoppedWithoutWall($0, among: lanes)
+    }
+    return stopped.filter { arrow in
+      let way = lanes.way(of: arrow)
+      let broom = stopped.filter {
+        $0.departure == arrow.departure && $0.type == arrow.type && lanes.way(of: $0) * way > 0
+      }
+      return broom.count > 3 && broom.contains { abs(lanes.way(of: $0)) < abs(way) }
+        && !story.told.contains { $0.tellsLoss && $0.at == arrow.end }
+    }
   }
 
   /// "B, G" or "two nodes": those that have no lane among `lanes`, if there are any.

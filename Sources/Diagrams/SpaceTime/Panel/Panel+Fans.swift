@@ -49,7 +49,7 @@ extension Panel {
   /// as do the reports with which nodes join a leader.
   /// In causal chains, all single lines of one kind to one node; among six lanes and more, all single answers.
   func labelledFan(_ arrow: Arrow) -> Fan {
-    if isLabelledGist, !speaksForItself(arrow), let first = firstOfGathering(with: arrow) { return fan(first) }
+    if isLabelledGist, let first = firstOfGathering(with: arrow) { return fan(first) }
     let isOneOfSeveral =
       story.showsChains || story.mayRearrange && !story.showsGist && axes.lanes.count > 5 && arrow.isAnswer
       ? arrows.count { fan($0.arrow) == fan(arrow) } == 1 : story.showsGist && arrow.isAnswer
@@ -60,13 +60,16 @@ extension Panel {
       only: nil)
   }
 
-  /// Of a single line that is no answer, vote or entry: the first of those that say the same to its target, itself included.
+  /// Of a single line that is no answer, vote or entry: the first such one that says the same to its target at about that time.
   private func firstOfGathering(with arrow: Arrow) -> Arrow? {
-    guard arrow.messageClass == .other, arrows.count(where: { $0.arrow.departure == arrow.departure }) == 1 else {
-      return nil
+    func isPlain(_ line: Arrow) -> Bool {
+      line.messageClass == .other && !speaksForItself(line)
+        && arrows.count { $0.arrow.departure == line.departure } == 1
     }
+    guard isPlain(arrow) else { return nil }
     return arrows.lazy.map(\.arrow).first {
       ($0.target, $0.type, $0.term, $0.detail) == (arrow.target, arrow.type, arrow.term, arrow.detail)
+        && abs((arrow.start - $0.start).microseconds) < 2 * story.typicalLatency.microseconds && isPlain($0)
     }
   }
 

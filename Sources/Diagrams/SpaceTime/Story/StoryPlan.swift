@@ -325,17 +325,17 @@ struct StoryPlan {
     return Column(run: run, arrows: arrows, time: time)
   }
 
-  /// A node that only begins to look for a leader, far from all else, would have a sliver between two tears: it goes into one tear.
+  /// A node that only begins to look for a leader or gives up a ballot, far from all else, would have a sliver between two tears: it goes into one tear.
   private static func withoutSlivers(_ anchors: [Instant], in run: DrawnRun, _ arrows: [Arrow]) -> [Instant] {
     let needed = Set(arrows.flatMap { [$0.start, $0.end] } + run.caption.callouts.map(\.at))
     let events = Dictionary(grouping: run.localEvents.map(\.event).filter { $0.kind != .timer }, by: \.time)
-    let reach = run.typicalLatency * 2
+    let (reach, isDecree) = (run.typicalLatency * 2, run.dialect.capabilities.has(.decree))
     return anchors.indices.filter { index in
       let at = anchors[index]
       guard index > 0, index < anchors.count - 1, at - anchors[index - 1] > reach, anchors[index + 1] - at > reach,
         !needed.contains(at), let own = events[at]
       else { return true }
-      return !own.allSatisfy { $0.kind == .state && $0.role == .preCandidate }
+      return !own.allSatisfy { $0.kind == .state && ($0.role == .preCandidate || $0.role == .follower && isDecree) }
     }.map { anchors[$0] }
   }
 
