@@ -78,6 +78,32 @@ struct LongWindowTests: SpaceTimeCases {
     }
   }
 
+  @Test func `votes for a candidacy that is over as a window begins are no key messages`() throws {
+    var late = 0
+    for seed in 0..<10 as Range<UInt64> {
+      let run = try ownRun(
+        seed: seed, seconds: 2, ["at: 600ms, crash: leader", "at: 1100ms, propose: x=1, to: leader"])
+      let from = RunFacts(of: run, in: library).leaderships[1].stretch.from + .microseconds(100)
+      let scene = try scene(run) { ($0.from, $0.to) = (from, .milliseconds(1_400)) }
+      late += run.events.count { $0.kind == .receive && $0.time > from && run.message($0.message).messageClass == .yes }
+      #expect(!messages(drawn(in: scene), of: run).contains { $0.messageClass == .yes }, "seed \(seed)")
+    }
+    #expect(late > 5)
+  }
+
+  @Test(arguments: ["raft", "viewstamped"])
+  func `a window that begins amid a takeover enlarges that, and no later command`(system: String) throws {
+    for seed in Self.seeds {
+      let events = ["at: 600ms, pause: leader", "at: 1150ms, propose: x=1, to: etcd-2"]
+      let run = try ownRun(of: system, seed: seed, nodes: 7, seconds: 2, events)
+      let next = RunFacts(of: run, in: library).leaderships[1]
+      let scene = try scene(run) {
+        ($0.from, $0.to, $0.orientation) = (next.stretch.from - Elapsed.milliseconds(7), .milliseconds(1_400), .right)
+      }
+      #expect(isEnlarged(next.node, at: next.stretch.from, of: run, in: scene), "seed \(seed)")
+    }
+  }
+
   // MARK: Zab
 
   @Test func `behind a cut a Zab node says once that it still looks, and then that it follows again`() throws {

@@ -105,6 +105,10 @@ extension DrawnRun {
       && facts.leaderships.contains { $0.node == arrow.source && $0.term == arrow.term && $0.stretch.isEarlier }
   }
 
+  fileprivate func roleAtStart(of node: NodeID) -> Role? {
+    nodeEvents[node]?.last { $0.kind == .state && $0.time <= from }?.role
+  }
+
   /// Whether it is a vote that reaches the manager of a transaction after that has aborted for want of it.
   func isOverdue(_ arrow: Arrow) -> Bool {
     guard let transaction = facts.transaction, arrow.messageClass == .yes, arrow.target == transaction.manager,
@@ -141,7 +145,10 @@ private struct Links {
         $0.source != ask.source && ($0.term == ask.term || max($0.start - ask.start, ask.start - $0.start) < reach)
       }
     }
-    contested = Set(rivals.map(\.departure))
+    // Those who stand as a window begins have asked before it.
+    let standing = story.keepsEnds ? story.nodes.filter { story.roleAtStart(of: $0) == .candidate } : []
+    contested = Set(
+      rivals.map(\.departure) + (standing.count > 1 ? standing : []).map { NodeStep(node: $0, at: story.from) })
     var latest: [NodeID: Arrow] = [:]
     for arrow in story.arrows where arrow.messageClass == .append && !arrow.detail.isEmpty {
       if let round = latest[arrow.source], round.detail == arrow.detail, round.term == arrow.term,
@@ -305,6 +312,10 @@ private struct Links {
 
   /// Those of the answers to one broadcast that its sender has counted.
   func counted(_ answers: [Arrow], to fan: NodeStep) -> [Arrow] {
+    // Votes for a candidacy that is over as a window begins count for nothing.
+    let isOver =
+      story.keepsEnds && fan.at == story.from && [.follower, .leader].contains(story.roleAtStart(of: fan.node))
+    let answers = isOver ? answers.filter { $0.messageClass == .ok } : answers
     let consents = answers.filter { $0.messageClass != .no }
     guard let last = consents.filter(causality.changesReceiver).map(\.end).max() else {
       if contested.contains(fan) { return counted(inVain: answers, to: fan) }

@@ -138,6 +138,16 @@ extension DrawnRun {
     showsIncidents && caption.focus == nil && facts.leaderships.last?.stretch.from ?? .zero > firstFault ?? .never
   }
 
+  /// Whether a remark tells of a command in a window in which a lead begins or ends at another time: that is what is enlarged.
+  func isBesidePoint(_ callout: Callout) -> Bool {
+    guard keepsEnds, caption.focus == nil, !callout.backsHeadline,
+      facts.commitments.contains(where: { $0.at == callout.at })
+        || facts.requests.contains(where: { $0.at == callout.at })
+    else { return false }
+    let turns = facts.leaderships.flatMap { [$0.stretch.from, $0.stretch.to] }.filter { from < $0 && $0 < to }
+    return !turns.isEmpty && turns.allSatisfy { max($0 - callout.at, callout.at - $0) > typicalLatency * 6 }
+  }
+
   /// The requests of clients, but for those that are routine beside its incidents.
   var tellingRequests: [ClientRequest] {
     caption.routineRequests.isEmpty

@@ -216,10 +216,10 @@ struct PlainStrip {
         counting: (routine + heaped, victories, hiddenVotes, surplus), in: overview, isEnlarged: isEnlarged)
     }
     leftOut += Legend.entry(
-      counting: unfinished, of: overview.story.facts, besides: [], opening: "on their way at the end")
+      counting: isOneLine ? [] : unfinished, of: overview.story.facts, besides: [], opening: "on their way at the end")
     leftOut += Legend.entry(
       counting: sparePassers(), of: overview.story.facts, besides: [], opening: "not drawn, with both ends outside")
-    return isOneLine ? routine + heaped + victories + echoes : []
+    return isOneLine ? routine + heaped + victories + echoes + unfinished : []
   }
 
   /// What is left of a round that has set out before a window, where all of that would lie among the first pills; and the first pixels

@@ -10,7 +10,7 @@ extension ZoomWindow {
     guard CausalChains.apply(to: story) else { return nil }
     // Where coins are tossed one round is like the other, and the last one and a half stand for all.
     let longest = story.typicalLatency * (story.coins == nil ? CausalChains.reach : 3)
-    let tales = story.told.compactMap { tale(of: $0, in: story, reach: longest) }
+    let tales = story.told.filter { !story.isBesidePoint($0) }.compactMap { tale(of: $0, in: story, reach: longest) }
     // What all tell all under a new leader would bury how that has come to lead.
     let takeovers = tales.contains(where: \.isOfRounds) ? story.facts.leaderships.dropFirst().map(\.stretch.from) : []
     var best: (score: Int, window: ZoomWindow)?

@@ -90,7 +90,7 @@ extension ZoomWindow {
     let earliest = overwriting.flatMap { start(of: $0, steps, in: story) } ?? story.missedWriteOfHeadline ?? story.from
     let opening = earliest == story.from ? nil : steps.first { $0.from >= earliest && !$0.arrows.isEmpty }?.from
     // A victory is not shown without the votes for it, unless the round after it is what the headline is about.
-    let victories = Set(story.facts.leaderships.map(\.stretch.from))
+    let victories = Set(story.facts.leaderships.filter { !$0.stretch.isEarlier }.map(\.stretch.from))
     let elections = steps.compactMap { step in
       step.arrows.first { $0.messageClass == .yes && victories.contains($0.end) }.map { (from: step.from, to: $0.end) }
     }
@@ -238,7 +238,9 @@ extension ZoomWindow {
     let story = overview.story
     // What is over before anything goes wrong has no part in a takeover.
     let start = story.isAboutTakeover ? story.firstFault ?? .zero : .zero
-    let told = overview.callouts.filter { window.contains($0.at) && $0.at >= start && !$0.isRoutine && !$0.isAuthors }
+    let told = overview.callouts.filter {
+      window.contains($0.at) && $0.at >= start && !$0.isRoutine && !$0.isAuthors && !story.isBesidePoint($0)
+    }
     let isHeaded =
       story.caption.focus.map(window.contains) ?? told.contains { $0.backsHeadline && !story.isFault(at: $0.at) }
     return told.reduce(0) { $0 + max(2 * $1.weight - 90, 10) } + (isHeaded ? 300 : 0)

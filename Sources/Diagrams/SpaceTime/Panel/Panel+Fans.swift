@@ -73,6 +73,15 @@ extension Panel {
     }
   }
 
+  /// Whether a weightier message of another type runs the same way at the same time: words on it would be read as that one's.
+  func isCovered(_ layout: ArrowLayout) -> Bool {
+    guard layout.arrow.messageClass == .other, !layout.arrow.isLost else { return false }
+    return arrows.contains { other in
+      other.arrow.priority < layout.arrow.priority && other.arrow.type != layout.arrow.type
+        && [layout.visible.start, layout.visible.end].allSatisfy { other.visible.distance(to: $0) < 3 }
+    }
+  }
+
   /// Whether what a label says of it is true of no other message.
   func speaksForItself(_ arrow: Arrow) -> Bool {
     arrow.isTelling && rivals.isEmpty || arrow.isLost && !isLikeItsFan(arrow) || completesQuorum(arrow)

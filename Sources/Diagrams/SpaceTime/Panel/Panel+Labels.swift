@@ -211,6 +211,7 @@ extension Panel {
     var named: Set<String> = []
     let (explained, lost) = (explainedRefusals, lostCanvass.map(\.arrow))
     let wanted = arrows.filter { layout in
+      if style.labels != .none, isCovered(layout) { return false }
       switch style.labels {
       case .all where style.abdication != nil: return layout.arrow == arrows.last { !$0.arrow.isLost }?.arrow
       case .all

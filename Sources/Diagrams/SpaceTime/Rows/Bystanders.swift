@@ -58,7 +58,7 @@ struct Bystanders {
     let names = nodes.map { story.timeline.name($0) }.joined(separator: ", ")
     // Of a role in two clauses the first will do.
     let told = "\(names): \(role)".count > Self.mostLetters ? role.split(separator: "; ").prefix(1).joined() : role
-    let words = ["\(names): \(told)", role].first {
+    let words = ["\(names): \(told)", role, names].first {
       $0.count <= Self.mostLetters && canvas.width($0, size: Metrics.smallSize) + 40 <= room.width
     }
     let gap = (from: room.minX + 14, to: room.minX + 26 + canvas.width(words ?? "", size: Metrics.smallSize))
