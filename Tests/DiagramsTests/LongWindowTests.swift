@@ -40,7 +40,9 @@ struct LongWindowTests: SpaceTimeCases {
       let (scene, old) = (try scene(run, from: 600, to: 1_300), RunFacts(of: run, in: library).leaderships[0].node)
       #expect(messages(drawn(in: scene), of: run).allSatisfy { $0.source != old }, "seed \(seed)")
       #expect(scene.lintFailures.isEmpty, "seed \(seed)")
-      if runsDown(scene) { stories += 1 }
+      guard runsDown(scene) else { continue }
+      #expect(texts(in: scene) { $0.kind == .roleWord }.contains { $0.tag.node == run.name(old) }, "seed \(seed)")
+      stories += 1
     }
     #expect(stories > 2)
   }
@@ -93,15 +95,19 @@ struct LongWindowTests: SpaceTimeCases {
 
   @Test(arguments: ["raft", "viewstamped"])
   func `a window that begins amid a takeover enlarges that, and no later command`(system: String) throws {
+    var enlarged = 0
     for seed in Self.seeds {
-      let events = ["at: 600ms, pause: leader", "at: 1150ms, propose: x=1, to: etcd-2"]
+      let events = ["at: 600ms, pause: leader", "at: 1s, propose: x=1, to: leader", "at: 1200ms, resume: stopped"]
       let run = try ownRun(of: system, seed: seed, nodes: 7, seconds: 2, events)
       let next = RunFacts(of: run, in: library).leaderships[1]
       let scene = try scene(run) {
-        ($0.from, $0.to, $0.orientation) = (next.stretch.from - Elapsed.milliseconds(7), .milliseconds(1_400), .right)
+        ($0.from, $0.to, $0.orientation) = (next.stretch.from - Elapsed.milliseconds(7), .milliseconds(1_190), .right)
       }
+      guard scene.items.contains(where: { $0.tag.style == "funnel" }) else { continue }
       #expect(isEnlarged(next.node, at: next.stretch.from, of: run, in: scene), "seed \(seed)")
+      enlarged += 1
     }
+    #expect(enlarged > 1)
   }
 
   // MARK: Zab

@@ -133,9 +133,17 @@ extension Story {
         draft.weight = max(draft.weight, Weight.succession)
       } else if let step = (draft.sentence as? TakesStep)?.milestone, passesOver(step) {
         draft.weight = max(draft.weight, Weight.takeover)
+      } else if let step = (draft.sentence as? TakesStep)?.milestone, isOfBystander(step, beside: successors) {
+        draft.weight -= Weight.lessForRoutineStep
       }
       return draft
     }
+  }
+
+  /// Whether it only explains the lane of a node that is not elected after it, while others are.
+  private func isOfBystander(_ step: Milestone, beside successors: ArraySlice<Leadership>) -> Bool {
+    words.dialect.capabilities.hasVotes && !facts.dialect.milestones[step.rank].isMarked && !successors.isEmpty
+      && !successors.contains { $0.node == step.node && $0.stretch.to > step.at }
   }
 
   /// Whether a node that reaches a quorum speaks of one that it does not reach, before another takes office: why that one's turn is skipped.

@@ -99,10 +99,14 @@ struct Gist {
 }
 
 extension DrawnRun {
-  /// Whether it is of an empty round of a node that has led since before a window: that is the first only by the choice of the window.
+  /// Whether it is of an empty round of a node that has led since before a window, and does not fall right after it: that is the first
+  /// only by the choice of the window.
   func isSampleOfRounds(_ arrow: Arrow) -> Bool {
     keepsEnds && arrow.messageClass == .append && arrow.detail.isEmpty
       && facts.leaderships.contains { $0.node == arrow.source && $0.term == arrow.term && $0.stretch.isEarlier }
+      && !facts.outages.contains {
+        $0.node == arrow.source && (arrow.start...(arrow.start + typicalLatency * 3)).contains($0.stretch.from)
+      }
   }
 
   fileprivate func roleAtStart(of node: NodeID) -> Role? {

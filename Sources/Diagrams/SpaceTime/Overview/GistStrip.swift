@@ -27,9 +27,10 @@ struct GistStrip {
     let enlarged = isSteep && plain.options.enlargements ? EnlargedGist(gist, in: plain) : nil
     // Upright and not enlarged, a leader's routine and what is lost of it would seem to be what a window is about.
     let sparesRoutine = isSteep && enlarged == nil && plain.story.keepsEnds && plain.story.showsIncidents
+    let reunion = sparesRoutine ? plain.story.reunionWithFallen : []
     func isSpared(_ arrow: Arrow) -> Bool {
       sparesRoutine && arrow.isRoutine && plain.story.isSampleOfRounds(arrow) && !plain.story.endsLead(arrow)
-        && !plain.story.endsCandidacy(arrow)
+        && !plain.story.endsCandidacy(arrow) && !reunion.contains(arrow)
     }
     overview =
       enlarged?.overview ?? plain.untangled(for: fewer.filter { !isSpared($0) && !(sparesRoutine && $0.isLost) })

@@ -122,7 +122,7 @@ extension DrawnRun {
     return arrows.filter { $0.departure == first.departure && $0.messageClass == .append && !$0.isDuplicate }
   }
 
-  /// The first message of that leader which the node answers when it is back, and the answer.
+  /// The first message of that leader which the node answers when it is back, and the answer; or else the first that finds it back.
   var reunionWithFallen: [Arrow] {
     guard let outage = outageUnderOneLeader, outage.stretch.isEarlier || !roundWithoutFallen.isEmpty else { return [] }
     let calls = arrows.lazy.filter {
@@ -130,7 +130,9 @@ extension DrawnRun {
     }
     let exchanges = calls.prefix(3).map { call in [call] + arrows.filter { $0.departure == call.arrival && $0.isAnswer }
     }
-    return exchanges.first { $0.count > 1 && $0[0].start >= from } ?? []
+    let seen = exchanges.filter { $0[0].start >= from }
+    // In a window, one line without an answer would be all that there is to see.
+    return seen.first { $0.count > 1 } ?? seen.first.map { keepsEnds ? messages(leaving: $0[0].departure) : $0 } ?? []
   }
 
   /// Whether a new leader follows its first fault, and its headline is about no single moment.

@@ -180,9 +180,9 @@ extension ZoomWindow {
     }
   }
 
-  /// The round that does without a node that has crashed; nil where the gist has none.
+  /// The round that does without a node that has crashed, or else that which finds it back; nil where the gist has none.
   private static func passageWithoutFallen(of gist: Gist, in story: DrawnRun) -> Passage? {
-    guard let first = story.roundWithoutFallen.first,
+    guard let first = story.roundWithoutFallen.first ?? story.reunionWithFallen.first,
       let round = gist.exchanges.first(where: { $0.arrows.contains(first) })
     else { return nil }
     return Passage(window: ZoomWindow(from: round.from, to: round.to), arrows: round.arrows)

@@ -126,10 +126,9 @@ struct StoryPlan {
     if story.chosen != nil, !story.facts.hasGroups {
       return LaneOrder.choices(for: story, given, arrows: arrows, votes: .init(merging: 10), isEven: true)[0].order
     }
-    // Lines to nodes that are down would be most of what is seen.
-    if story.mayRearrange, story.facts.hasRoles, arrows.count(where: { $0.fate == .lost(.down) }) > few / 2 {
-      return nil
-    }
+    // Lines to nodes that are down would be much of what is seen.
+    let futile = arrows.count { $0.fate == .lost(.down) }
+    if story.mayRearrange, story.facts.hasRoles, futile > few / 3, futile * 3 > arrows.count { return nil }
     guard story.mayRearrange || CausalChains.apply(to: story), arrows.count <= SpaceTimeFigure.mostStoryArrows,
       given.count > 4 || Knots(on: given, of: story).areMany(among: arrows, each: 0)
     else { return given }
@@ -300,6 +299,9 @@ struct StoryPlan {
       // And a node that comes back is seen to be away, and to be there.
       let returns = run.showsIncidents ? run.facts.outages.filter { !$0.stretch.isOpen }.map(\.stretch.to) : []
       anchors += returns.filter(run.contains).flatMap { [$0 - room, $0 + room] }
+      // And in a window, the ribbon of a leader that falls has room for its word.
+      let falls = run.keepsEnds ? run.facts.outages.filter { $0.ledTerm != nil && $0.stretch.from > run.from } : []
+      anchors += falls.map { max($0.stretch.from - room * 3, run.from) }
     }
     // The answer to the client of a transaction leaves at the very end, and its words stand below it.
     let answers = run.hasTwoPhases ? run.facts.requests.compactMap(\.answered?.at) : []
