@@ -132,7 +132,9 @@ struct CauseOfStandstillTests: SpaceTimeCases {
         })
       let from = round.time + .milliseconds(2)
       let scene = try scene(run) { ($0.from, $0.to, $0.orientation) = (from, .milliseconds(1_300), .right) }
-      #expect(!scene.saysWhole("enlarged"), "seed \(seed)")
+      // The round that finds a node down is no routine.
+      let futile = run.events.filter { $0.kind == .drop && $0.cause == .down }.map { Int($0.message.index) }
+      #expect(!scene.saysWhole("enlarged") || !drawn(in: scene).isDisjoint(with: futile.prefix(1)), "seed \(seed)")
       #expect(!drawn(in: scene).contains(Int(round.message.index)), "seed \(seed)")
     }
   }

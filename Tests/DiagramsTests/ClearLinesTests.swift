@@ -163,7 +163,7 @@ struct ClearLinesTests: SpaceTimeCases {
   @Test func `an election that all call is enlarged on a few lanes, and that at the start is left out`() throws {
     for (_, scene, call) in try cases("bully-crash", nodes: 8...9, seeds: 3) {
       let names = words(in: scene) { $0.kind == .laneName }
-      #expect(names.count - Set(names).count <= 6 && scene.saysWhole("not drawn: the first"), "\(call)")
+      #expect(names.count - Set(names).count <= 6 && scene.saysWhole("not in the overview: the first"), "\(call)")
       #expect(
         Array(names.prefix(Set(names).count)) == Set(names).sorted(), "\(call): lanes are not in the order of rank")
     }

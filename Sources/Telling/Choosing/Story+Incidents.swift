@@ -116,7 +116,7 @@ extension Story {
     let successors = facts.leaderships.count <= 4 ? facts.leaderships.dropFirst() : []
     // A weighty remark on two leaders tells of the second one already.
     let told = drafts.filter { $0.sentence is SeveralLead && $0.weight >= Weight.deposition }.map(\.at)
-    return drafts.map { draft in
+    return drafts.compactMap { draft in
       var draft = draft
       if let commands = Self.commands(of: draft.sentence), commands.allSatisfy({ routine.contains($0.request.number) })
       {
@@ -134,6 +134,8 @@ extension Story {
       } else if let step = (draft.sentence as? TakesStep)?.milestone, passesOver(step) {
         draft.weight = max(draft.weight, Weight.takeover)
       } else if let step = (draft.sentence as? TakesStep)?.milestone, isOfBystander(step, beside: successors) {
+        // One that is only slow has no part in any incident.
+        if facts.cuts.isEmpty, !facts.outages.contains(where: { $0.node == step.node }) { return nil }
         draft.weight -= Weight.lessForRoutineStep
       }
       return draft

@@ -208,7 +208,8 @@ struct PlainStrip {
         ($0.fate == .onItsWay || story.keepsEnds && $0.landing > story.to) && $0.lie == nil
       } : []
     lines.removeAll(where: unfinished.contains)
-    let isOfManyLed = overview.story.mayRearrange && overview.story.facts.hasRoles
+    let facts = overview.story.facts
+    let isOfManyLed = overview.story.mayRearrange && facts.hasRoles && facts.outages.allSatisfy(\.isDown)
     if !ticked.isEmpty, overview.story.showsIncidents || isOfManyLed { heaped += leaveToWallsAndPauses() }
     let isOneLine = (overview.story.showsIncidents || overview.story.mayRearrange) && isEnlarged && hiddenVotes.isEmpty
     if !isOneLine {

@@ -217,9 +217,10 @@ extension DrawnRun {
     return (states.filter { $0.time < from }.suffix(1) + states.filter { $0.time >= from }).map(\.role)
   }
 
-  /// Whether it is a note on a step that all backups take alike, among incidents: it has a sign only as a milestone that is marked.
-  private func isStepOfViewChange(_ event: Event) -> Bool {
-    event.kind == .note && showsIncidents && facts.hasFaultsAmongPrimaries
+  /// Whether it is a note on a step of an election, or on one that all backups take alike among incidents: it has a sign only as a milestone that is marked.
+  private func isStepOfTakeover(_ event: Event) -> Bool {
+    event.kind == .note
+      && (showsIncidents && facts.hasFaultsAmongPrimaries || dialect.capabilities.hasVotes && !facts.isImported)
       && facts.milestones.contains { $0.node == event.node && $0.at == event.time && $0.text == event.label }
   }
 
@@ -228,7 +229,7 @@ extension DrawnRun {
       || facts.milestones.contains { $0.node == node && contains($0.at) && isMarked($0) }
       || facts.overwritings.contains { $0.node == node && contains($0.at) }
       || localEvents.contains { index, event in
-        event.node == node && timeline.hintNote(ofEvent: index) == nil && !isStepOfViewChange(event)
+        event.node == node && timeline.hintNote(ofEvent: index) == nil && !isStepOfTakeover(event)
           && (event.kind != .note || !isChronicle && timeline.diskNote(ofEvent: index)?.isFault != false)
           && ((hasClients ? [.request, .response] : []) + [.commit, .decide, .detect, .note]).contains(event.kind)
       }
