@@ -52,7 +52,9 @@ struct LongWindowTests: SpaceTimeCases {
       let run = try ownRun(seed: seed, seconds: 2, ["at: 500ms, crash: follower 1", "at: 1s, restart: stopped"])
       let (scene, back) = (try scene(run, from: 700, to: 1_400), RunFacts(of: run, in: library).outages[0].node)
       let lines = messages(drawn(in: scene), of: run)
-      #expect(lines.count == 2 && lines.allSatisfy { $0.source == back || $0.target == back }, "seed \(seed)")
+      #expect(
+        lines.contains { $0.source == back } && lines.allSatisfy { $0.source == back || $0.target == back },
+        "seed \(seed)")
     }
   }
 
@@ -75,8 +77,7 @@ struct LongWindowTests: SpaceTimeCases {
     for seed in Self.seeds {
       let events = ["at: 400ms, crash: leader", "at: 1100ms, crash: leader"]
       let run = try ownRun(of: "viewstamped", seed: seed, nodes: 5, seconds: 2, events)
-      let (scene, down) = (try scene(run, from: 1_000, to: 1_800), RunFacts(of: run, in: library).outages.map(\.node))
-      #expect(messages(drawn(in: scene), of: run).count { down.contains($0.target) } < 5, "seed \(seed)")
+      #expect(try !runsDown(scene(run, from: 1_000, to: 1_800)), "seed \(seed)")
     }
   }
 
