@@ -132,7 +132,11 @@ struct CauseOfStandstillTests: SpaceTimeCases {
         })
       let from = round.time + .milliseconds(2)
       let scene = try scene(run) { ($0.from, $0.to, $0.orientation) = (from, .milliseconds(1_300), .right) }
-      // The round that finds a node down is no routine.
+      let plain = try self.scene(run) {
+        ($0.from, $0.to, $0.orientation, $0.gist) = (from, .milliseconds(1_300), .right, false)
+      }
+      #expect(!plain.saysWhole("enlarged"), "seed \(seed)")
+      // Among key messages, the round that finds a node down is no routine.
       let futile = run.events.filter { $0.kind == .drop && $0.cause == .down }.map { Int($0.message.index) }
       #expect(!scene.saysWhole("enlarged") || !drawn(in: scene).isDisjoint(with: futile.prefix(1)), "seed \(seed)")
       #expect(!drawn(in: scene).contains(Int(round.message.index)), "seed \(seed)")

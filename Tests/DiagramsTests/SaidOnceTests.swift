@@ -6,7 +6,7 @@ import Timelines
 
 /// What a picture has to say, it says once and in one way.
 struct SaidOnceTests: SpaceTimeCases {
-  @Test func `the crash that leaves primaries no majority says so, and no crash that it lasts`() throws {
+  @Test func `the crash that leaves primaries no majority says so, and none adds that its node stays down`() throws {
     for seed in 0..<4 as Range<UInt64> {
       let events = [500, 1_100, 1_800].map { "at: \($0)ms, crash: leader" }
       let scene = try scene(ownRun(of: "viewstamped", seed: seed, nodes: 5 + Int(seed % 2), seconds: 4, events))
@@ -96,7 +96,7 @@ struct SaidOnceTests: SpaceTimeCases {
     #expect(said.count == 9 && said.contains("has all at 2.9 s") && scene.lintFailures.isEmpty)
   }
 
-  @Test func `a restart before an election does not squeeze that flat`() throws {
+  @Test func `a restart before an election may have a fifth fold`() throws {
     let run = try run("raft-witness", seed: 25_322, ["nodes": "9"])
     let scene = try scene(run)
     let votes = straightLines(in: scene) { $0.kind == .arrow }.filter {

@@ -142,7 +142,7 @@ extension Story {
   }
 
   /// The time without a majority that can be the lesson, or the only one, where the node that falls is one too many. Several such times have a
-  /// remark of their own.
+  /// remark of their own. Among primaries that take turns, also that which lasts to the end.
   private func onlyLapse(begunBy outage: Outage) -> Standstill? {
     guard !outage.stretch.isFromStart, !facts.isImported, facts.shown == nil,
       facts.faults.count(where: { $0.from == outage.stretch.from }) == 1

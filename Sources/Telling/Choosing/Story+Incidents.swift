@@ -109,7 +109,8 @@ extension Story {
   }
 
   /// The same remarks, with those on routine commands marked and weighing little, and each of a few takeovers weighing as much as
-  /// a fault: its victory, and the cut or the message that has undone a leader which could still commit.
+  /// a fault: its victory, and the cut or the message that has undone a leader which could still commit. The steps of a bystander to them
+  /// weigh less, and are not told in a run without a cut, unless it has had an outage.
   func weighedByIncidents(_ drafts: [Draft]) -> [Draft] {
     guard hasFewIncidents else { return drafts }
     let routine = routineRequests

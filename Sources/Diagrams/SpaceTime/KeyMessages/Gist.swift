@@ -11,12 +11,13 @@ import Timelines
 /// - the answers to a broadcast up to the one that brings something about, and all answers to a candidate that fails alone;
 /// - of a candidate that loses beside a rival only the votes that it counts, or else one answer;
 /// - of pre-votes that are asked for at once, only those of one node;
-/// - of a ``LeaderSearch``, how the one that is found gets its majority;
-/// - the requests of a candidate without a rival, a leader's first round, and the first that carries an entry;
+/// - of a ``LeaderSearch``, how the one that is found gets its majority, and how a node finds one that is in office;
+/// - the requests of a candidate without a rival, a leader's first round, and the first that carries an entry; in a window, an empty round of
+///   an earlier leader only where that falls right after it, or nothing else stays;
 /// - the votes and acceptances that are lost while they are still needed, and all votes that die at a cut;
 /// - what a round of a transaction fails to bring to a participant, and the votes for want of which its manager aborts;
 /// - the answers that grant the lease which the headline is about;
-/// - one round of a leader that leads on without a node that has crashed, with the answers of a majority at least, and what that node hears first when it is back;
+/// - one round of a leader that leads on without a node that has crashed, with the answers of a majority at least, and that node's first exchange when it is back;
 /// - whatever set one of these off.
 struct Gist {
   /// A broadcast with its answers, as far as they stay.

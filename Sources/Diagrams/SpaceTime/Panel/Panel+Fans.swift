@@ -73,7 +73,7 @@ extension Panel {
     }
   }
 
-  /// Whether a weightier message of another type runs the same way at the same time: words on it would be read as that one's.
+  /// Of a message that is no vote, entry or answer: whether a weightier one of another type runs the same way at the same time: words on it would be read as that one's.
   func isCovered(_ layout: ArrowLayout) -> Bool {
     guard layout.arrow.messageClass == .other, !layout.arrow.isLost else { return false }
     return arrows.contains { other in

@@ -121,7 +121,8 @@ struct StoryPlan {
     return story.isDuel && lanes > 4 ? few * 3 / 2 : SpaceTimeFigure.mostStoryArrows
   }
 
-  /// The lanes of a story without a gist; nil where its lines are a tangle even so, and a strip can do with the key messages.
+  /// The lanes of a story without a gist; nil where its lines are a tangle even so, and a strip can do with the key messages, or where
+  /// many of them go to nodes that are down.
   private static func order(for arrows: [Arrow], in story: DrawnRun, _ given: [NodeID]) -> [NodeID]? {
     if story.chosen != nil, !story.facts.hasGroups {
       return LaneOrder.choices(for: story, given, arrows: arrows, votes: .init(merging: 10), isEven: true)[0].order
