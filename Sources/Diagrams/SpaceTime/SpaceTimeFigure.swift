@@ -11,7 +11,7 @@ import Timelines
 /// - **texture** (time runs right): more than that, as bars of messages received and lost, with the rare drawn.
 ///
 /// Where time runs right and a long run has little to tell, what lies between its incidents is folded first. Among four nodes and
-/// more, all three draw the ``Gist`` of a run.
+/// more, and in a long run of three with a few incidents, all three draw the ``Gist`` of a run.
 enum SpaceTimeFigure {
   /// Up to this many messages are drawn one by one.
   static let mostArrows = 400
@@ -162,9 +162,14 @@ enum SpaceTimeFigure {
 
   /// The callouts inside the window that concern a drawn node, by instant.
   static func callouts(_ story: DrawnRun, _ options: FigureOptions) -> [Callout] {
-    options.printed(story.caption.callouts).filter {
+    var callouts = options.printed(story.caption.callouts).filter {
       story.contains($0.at) && ($0.node.map(story.nodes.contains) ?? true)
     }
+    // Where three nodes have all their lines, those explain the protocol.
+    if story.timeline.nodes.count == 3, !story.isGistOfThree {
+      for index in callouts.indices { callouts[index].principle = nil }
+    }
+    return callouts
   }
 
   /// For the subtitle of a picture that leaves messages out.

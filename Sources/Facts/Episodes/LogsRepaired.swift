@@ -12,7 +12,9 @@ extension Episodes {
   /// Of a run that begins with logs and has one leader; nil where nothing was repaired, or not everything. O(events).
   package func repairedLogs() -> LogsRepaired? {
     guard facts.leaderships.count == 1, let lead = facts.leaderships.first, facts.window == nil,
-      facts.timeline.events.first(where: { $0.kind == .append })?.time == .zero
+      facts.timeline.events.first(where: { $0.kind == .append })?.time == .zero,
+      // What a client asks for at once is no log that the run begins with.
+      !facts.requests.contains(where: { $0.at == lead.stretch.from })
     else { return nil }
     let before = facts.logs(at: lead.stretch.from)
     let after = facts.logs(at: facts.end)

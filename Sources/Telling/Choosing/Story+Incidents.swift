@@ -51,7 +51,7 @@ extension Story {
     return Set(routine.dropFirst(keepsOne ? 1 : 0).map(\.request.number))
   }
 
-  /// The same headline, unless it tells of one takeover and writes stop for half as long again at other times, or only counts elections, or
+  /// The same headline, unless it tells of one takeover and writes stop for half as long again at other times, or of a stop that is not the longest, or only counts elections, or
   /// blames a fault that comes when they have long stopped: then for how long writes stop in all.
   func orCostOfAll(_ headline: any Headline) -> any Headline {
     guard hasFewIncidents || facts.servesThroughFaults && facts.hasOneLog && !facts.isImported, majority.isKnown,
@@ -64,6 +64,13 @@ extension Story {
     let blamed = (headline as? LeaderFalls)?.fall.outage.stretch ?? lapse
     if let blamed,
       caused.contains(where: { !$0.isOpen && $0.covers(blamed.from) && $0.isWellUnderWay(at: blamed.from) })
+    {
+      return timeWithoutWrites(all)
+    }
+    // Who reads of one stop takes it for the longest.
+    let named = (headline as? MajorityLost)?.standstill.stretch.from ?? successor(in: headline)?.stretch.from
+    if let stop = named.flatMap({ time in caused.last { $0.from <= time } }),
+      caused.contains(where: { $0.length > stop.length })
     {
       return timeWithoutWrites(all)
     }

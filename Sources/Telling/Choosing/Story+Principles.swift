@@ -16,7 +16,9 @@ extension Story {
       let place = remarks.firstIndex { $0.sentence.moment == .breach } ?? remarks.firstIndex { $0.at == focus }
       return remarks.indices.map { $0 == place && flaws.count == 1 ? stated[.flaw(flaws[0])] : nil }
     }
-    let areInForce = needsExplaining && run.isWhole && facts.diskFaults.isEmpty && toleratesLiars
+    let areInForce =
+      (needsExplaining || isAboutIncidents && facts.nodes.count == 3) && run.isWhole && facts.diskFaults.isEmpty
+      && toleratesLiars
     return remarks.map { remark in
       // Where a rule is broken, something that the principles take for granted is not so.
       guard areInForce, facts.violations.isEmpty || remark.sentence.moment == .breach else { return nil }

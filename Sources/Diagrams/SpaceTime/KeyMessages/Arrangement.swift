@@ -68,6 +68,8 @@ struct Arrangement {
       mayShorten
       ? listened
       : story.nodes.count > 5 && hasLateVote ? listened.filter { story.isGreeting($0) && $0.detail.isEmpty } : []
+    // Among three lanes, a steeper fall is not worth a broadcast from the edge.
+    if story.isGistOfThree { choices.removeAll { $0.excess >= 1 } }
     return choices.prefix(arrows.count - spared.count <= few ? choices.count : 5).map { order, excess in
       let lines = gist(.nearest(among: order)).filter {
         !spared.contains($0) && !(shortened.contains($0) && abs(order.way(of: $0)) > 1)

@@ -261,7 +261,7 @@ private struct Links {
     if arrow.isDoomed {
       let isNeeded = arrow.fate != .lost(.down) || !winning.contains(origin(of: arrow))
       return arrow.messageClass == .yes && isNeeded || choosesUnheard(arrow)
-        || story.leavesOutParticipant(arrow)
+        || story.leavesOutParticipant(arrow) || withholdsDecision(arrow)
     }
     // A request of a rival that loses matters where it ends a ribbon.
     if arrow.messageClass == .ask, !arrow.isLost, contested.contains(origin(of: arrow)),
@@ -282,6 +282,12 @@ private struct Links {
     return isPrompted && arrow.fate != .onItsWay && !arrow.isAnswer && ![.ask, .append].contains(arrow.messageClass)
       && !isOldNews(arrow)
       && !isChatter(arrow)
+  }
+
+  /// Whether it is the news of the first decision on a single value, and dies at a cut: that is why its target does not know.
+  private func withholdsDecision(_ arrow: Arrow) -> Bool {
+    arrow.fate == .lost(.partition) && story.dialect.capabilities.has(.decree)
+      && story.facts.decided.first.map { NodeStep(node: $0.node, at: $0.at) } == arrow.departure
   }
 
   /// Whether it is among the first acceptances of a proposal, before any decision: they choose a value though its proposer is gone.
@@ -324,6 +330,7 @@ private struct Links {
     let consents = answers.filter { $0.messageClass != .no }
     guard let last = consents.filter(causality.changesReceiver).map(\.end).max() else {
       if contested.contains(fan) { return counted(inVain: answers, to: fan) }
+      if story.isGistOfThree, story.isVictory(fan) { return answers.filter { $0.messageClass == .ok } }
       return answers.filter { $0.messageClass == .yes || causality.cause(of: $0)?.messageClass == .ask }
     }
     // A remark may name a vote that comes too late.
@@ -367,7 +374,7 @@ private struct Links {
   }
 
   /// The requests of candidates without rivals, and the rounds in which a leader says something for the first time. What goes to a node
-  /// that is down is not among them.
+  /// that is down is among them only in ``DrawnRun/isGistOfThree``.
   var broadcasts: [Arrow] {
     struct Saying: Hashable {
       var source: NodeID
@@ -377,7 +384,8 @@ private struct Links {
     var first: [Saying: Instant] = [:]
     let laden = story.arrows.filter { $0.messageClass == .append && !$0.detail.isEmpty }
     return story.arrows.filter { arrow in
-      guard arrow.fate != .lost(.down) else { return false }
+      let isOfElection = arrow.messageClass == .ask || story.isVictory(arrow.departure)
+      guard arrow.fate != .lost(.down) || story.isGistOfThree && isOfElection else { return false }
       if arrow.messageClass == .ask { return !contested.contains(origin(of: arrow)) }
       // What is left of a round at the edge of a window does not show one.
       guard arrow.messageClass == .append, !story.keepsEnds || arrow.start >= story.from else { return false }

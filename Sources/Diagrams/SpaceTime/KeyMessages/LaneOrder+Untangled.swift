@@ -109,7 +109,7 @@ private struct Tangle {
   private let ends: [[Double]]
   private let places: [NodeID: Int]
   private let cuts: [Cut]
-  /// Who leads as a wall goes up, and the nodes behind that.
+  /// Who leads while a wall stands, and the nodes behind that.
   private let walledOff: [(leader: NodeID, others: Set<NodeID>)]
   /// By place in the given order: when a lane is a ribbon or down, and when a client comes to it.
   private let ribbons: [[ClosedRange<Double>]]
@@ -171,7 +171,9 @@ private struct Tangle {
     let walled = story.facts.cuts.filter { $0.isComplete(among: story.timeline.nodes.count) }
     (self.lines, self.places, cuts) = (lines, places, walled.filter { known.insert($0.sides).inserted })
     walledOff = cuts.flatMap { cut in
-      story.facts.leaderships.filter { $0.stretch.holds(at: cut.stretch.from) }.map { lead in
+      story.facts.leaderships.filter {
+        $0.stretch.holds(at: cut.stretch.from) || cut.stretch.holds(at: $0.stretch.from)
+      }.map { lead in
         (lead.node, Set(cut.sides.filter { !$0.contains(lead.node) }.joined()))
       }
     }

@@ -12,14 +12,11 @@ struct LeaderSearch {
   /// When remarks tell something.
   private let told: Set<Instant>
 
-  /// Among fewer nodes every line that changes one has room.
-  private static let leastNodes = 5
-
-  /// Nil among few nodes, and where none begins to look with a word that is no request for a vote.
+  /// Nil where none begins to look with a word that is no request for a vote.
   init?(in story: DrawnRun, _ causality: Causality) {
     let steps = story.localEvents.lazy.map(\.event).filter { $0.kind == .state && $0.role == .preCandidate }.map(\.step)
     starts = Set(steps.filter { causality.sent[$0]?.first?.messageClass == .other })
-    guard story.timeline.nodes.count >= Self.leastNodes, !starts.isEmpty else { return nil }
+    guard !starts.isEmpty else { return nil }
     (self.story, self.causality, told) = (story, causality, Set(story.caption.callouts.map(\.at)))
   }
 

@@ -270,7 +270,12 @@ struct Passage {
   }
 
   /// The messages that have to be followed, and for which lanes are arranged.
-  func essentials(in story: DrawnRun) -> [Arrow] { arrows.filter { !$0.isDoomed && !isGreeting($0, story) } }
+  func essentials(in story: DrawnRun) -> [Arrow] {
+    arrows.filter {
+      !$0.isDoomed && !isGreeting($0, story)
+        || story.isGistOfThree && $0.fate == .lost(.down) && $0.messageClass == .ask
+    }
+  }
 
   /// The same on lanes in this order: what a wall stops, and the round by which a leader makes itself known, stay where they pass no lane,
   /// or that round may go to all, and meet no late vote. It ends with the last message or remark that is left.
@@ -286,6 +291,7 @@ struct Passage {
             $0.source == arrow.source && $0.start == arrow.start && lanes.way(of: $0) * lanes.way(of: arrow) > 0
           }
       }
+      if story.isGistOfThree, arrow.fate == .lost(.down), !arrow.isAnswer { return abs(lanes.way(of: arrow)) > 1 }
       let isTold = arrow.isDoomed && overview.callouts.contains { $0.tellsLoss && $0.at == arrow.end }
       // That none of the votes of a transaction is heard is why it blocks.
       if story.hasOnlyVotes, arrow.fate == .lost(.down), arrow.messageClass == .yes { return false }
@@ -314,9 +320,24 @@ struct Passage {
     let reported = passage.arrows.filter { remarks.contains($0.start) }.compactMap(story.source(ofReport:)).filter {
       window.contains($0.start) && lanes.contains($0.source)
     }
-    passage.arrows = Array(Set(passage.arrows + told + reported)).inOrderOfSending
+    passage.arrows =
+      Array(Set(passage.arrows + told + reported + passage.roundInVain(on: lanes, in: story))).inOrderOfSending
     passage.window.to = told.map(\.end).reduce(passage.window.to, max)
     return passage.withoutOrphans(in: story)
+  }
+
+  /// One line of a leader without a majority that dies at the wall beside it, while others are on their way: its lane would else say nothing.
+  private func roundInVain(on lanes: [NodeID], in story: DrawnRun) -> [Arrow] {
+    guard story.severance == nil else { return [] }
+    let half = Elapsed(microseconds: story.typicalLatency.microseconds / 2)
+    let first = story.part(from: window.from - half, to: window.to).arrows.first { line in
+      story.isInVain(line) && lanes.contains(line.source) && lanes.contains(line.target)
+        && abs(lanes.way(of: line)) == 1
+        && !story.isStoppedWithoutWall(line, among: lanes)
+        && arrows.contains { $0.start - half < line.start && line.start < $0.end && !$0.isLost }
+        && !arrows.contains { $0.source == line.source && $0.isLost }
+    }
+    return [first].compactMap(\.self)
   }
 
   /// Whether the round of a new leader has the plot to itself and no lane far from that leader, and none of its lines runs along another.

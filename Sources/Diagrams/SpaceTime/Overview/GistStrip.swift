@@ -32,9 +32,15 @@ struct GistStrip {
       sparesRoutine && arrow.isRoutine && plain.story.isSampleOfRounds(arrow) && !plain.story.endsLead(arrow)
         && !plain.story.endsCandidacy(arrow) && !reunion.contains(arrow)
     }
-    overview =
-      enlarged?.overview ?? plain.untangled(for: fewer.filter { !isSpared($0) && !(sparesRoutine && $0.isLost) })
-    (bystanders, zooms) = (enlarged?.bystanders, enlarged?.zooms ?? [])
+    // Of what a wall stops, a strip about incidents has only the lines from the lanes beside it.
+    let isOfRoles = isSteep && plain.story.showsIncidents
+    func guides(_ arrow: Arrow) -> Bool {
+      !isSpared(arrow) && !(sparesRoutine && arrow.isLost)
+        && !(isOfRoles && (arrow.isRoutine && arrow.detail.isEmpty || arrow.fate == .lost(.partition)))
+    }
+    let all = enlarged?.overview ?? plain.untangled(for: fewer.filter(guides))
+    let few = enlarged == nil && isOfRoles && !fewer.contains(where: guides) ? all.withFewFollowers : nil
+    (overview, bystanders, zooms) = (few?.0 ?? all, few?.1 ?? enlarged?.bystanders, enlarged?.zooms ?? [])
     let lanes = overview.frame(gap: 0, bystanders: bystanders).order
     let between = overview.arrows.filter { lanes.contains($0.source) && lanes.contains($0.target) }
     let wanted = Self.lines(of: gist, among: between, on: lanes, overview, above: zooms).filter { !isSpared($0) }
@@ -71,7 +77,7 @@ struct GistStrip {
     let rest = overview.arrows.filter { isTicked && !drawn.contains($0.message) && lanes.contains($0.target) }
     terms = Self.terms(of: plain.story, lanes: lanes.count, isEnlarged: !zooms.isEmpty)
     let heard = RoundTicks(among: rest, in: overview, terms: terms)
-    let rounds = zooms.isEmpty || !losses.isEmpty ? nil : heard.lines(on: lanes, of: overview)
+    let rounds = zooms.isEmpty && !isOfRoles || !losses.isEmpty ? nil : heard.lines(on: lanes, of: overview)
     // In a row of crosses, and beside the other lines of its round, one that dies at the very end of a wall would be missed.
     let crossed = Set(key.filter { $0.fate == .lost(.partition) && $0.messageClass == .append }.map(\.source))
     let stopped = rounds == nil ? [] : Self.firstAtWalls(between, on: lanes, overview.time, passing: [])
@@ -170,12 +176,8 @@ struct GistStrip {
 
   /// The rounds of a leader without a majority that have one lane between them and the wall: that they die there is why another is elected.
   private static func roundsInVain(among arrows: [Arrow], on lanes: [NodeID], _ story: DrawnRun) -> Set<Int> {
-    guard story.showsIncidents, !story.hasFlappingLinks else { return [] }
-    let rounds = arrows.filter { arrow in
-      arrow.fate == .lost(.partition) && arrow.messageClass == .append && abs(lanes.way(of: arrow)) == 2
-        && !story.isOfLeaderInPower(arrow)
-    }
-    return Set(rounds.map(\.message))
+    story.hasFlappingLinks
+      ? [] : Set(arrows.filter { story.isInVain($0) && abs(lanes.way(of: $0)) == 2 }.map(\.message))
   }
 
   /// Where more than a dozen are lost by chance, or more than five in a gist, those of which no remark tells. Beside incidents,

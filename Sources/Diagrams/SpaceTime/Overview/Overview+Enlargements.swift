@@ -77,7 +77,7 @@ extension Overview {
 
   /// The nodes that are down or paused from before an enlargement to its end, and have no line in it: the overview shows them.
   private func deadLanes(of zoom: ZoomPanel) -> [NodeID] {
-    let ends = Set(zoom.arrows.flatMap { [$0.source, $0.target] })
+    let ends = Set(zoom.arrows.flatMap(story.ends))
     guard options.nodes.isEmpty, ends.count > 2, story.facts.transaction == nil else { return [] }
     let cuts = story.facts.cuts.filter { $0.stretch.from <= zoom.part.to && zoom.part.from <= $0.stretch.to }
     // A wall needs a lane on either side.
@@ -102,7 +102,7 @@ extension Overview {
     let undecided = story.facts.transaction.map { all in
       lanes.filter { $0 == all.manager || all.ends[Int($0.index)] ?? .never >= part.from }
     }
-    let needed = Set(zoom.arrows.flatMap { [$0.source, $0.target] } + signed + told + holders + (undecided ?? []))
+    let needed = Set(zoom.arrows.flatMap(story.ends) + signed + told + holders + (undecided ?? []))
     // Who only looks for a leader, or asks whether it might stand, has no part in what others decide.
     let plain: [Lane.Condition] = undecided == nil ? [.up(.follower), .up(.preCandidate)] : [.up(.member)]
     let busy = lanes.filter { node in
@@ -149,4 +149,11 @@ extension Overview {
 
   private static let narrowestEnlargement = 250.0
   private static let mostArrowsInHalf = 20
+}
+
+extension DrawnRun {
+  /// The nodes that need a lane for a line. One of a round in vain may be that to whichever lane stands behind the wall.
+  fileprivate func ends(of arrow: Arrow) -> [NodeID] {
+    isInVain(arrow) ? [arrow.source] : [arrow.source, arrow.target]
+  }
 }

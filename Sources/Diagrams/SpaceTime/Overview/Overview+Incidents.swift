@@ -37,7 +37,10 @@ extension Overview {
     else { return nil }
     // An answer without its request would be a riddle, and so would a request without its answer.
     let commands = whole.routineSpans
-    let start = commands.reduce(max(window.lowerBound, story.from)) { $1.contains($0) ? $1.upperBound : $0 }
+    // Nor has a client room above the first pills.
+    let near = commands.first { (window.lowerBound...(window.lowerBound + period)).contains($0.lowerBound) }
+    let early = max(near.map { $0.lowerBound - period } ?? window.lowerBound, story.from)
+    let start = commands.reduce(early) { $1.contains($0) ? $1.upperBound : $0 }
     guard start < window.upperBound else { return nil }
     // A round that the edge cuts off would be a fragment.
     let rounds = whole.arrows[whole.arrows.partitioningIndex { $0.start > window.upperBound }...]
@@ -53,8 +56,8 @@ extension Overview {
     let saved = time.folds.count - framed.time.folds.count
     let least =
       saved > 0 ? Self.leastGain.forFewerTears : saved == 0 ? Self.leastGain.alone : Self.leastGain.forMoreTears
-    // Among three lanes every line is drawn, and the first election is worth its room.
-    return gain >= least && (saved > 0 || order.count > 3) ? framed : nil
+    // In a short run of three nodes, the first election is worth its room.
+    return gain >= least && (saved > 0 || order.count > 3 || story.isLongAmongThree) ? framed : nil
   }
 
   /// From before the first fault or `marked` instant to after the last trouble or change of a role, with room for the names of the
@@ -95,12 +98,17 @@ extension Overview {
 }
 
 extension DrawnRun {
-  /// Whether it is about incidents among so many nodes that its overview has roles and faults, and few lines.
-  var showsIncidents: Bool { caption.isAboutIncidents && sparesCrowds && timeline.nodes.count > 3 }
+  /// Whether it is about incidents among so many nodes or messages that its overview has roles and faults, and few lines.
+  var showsIncidents: Bool { caption.isAboutIncidents && sparesCrowds && (timeline.nodes.count > 3 || showsGist) }
 
   /// Whether a lost message is of a leader's rounds or the replies to them, and a side matter beside its incidents.
   func isAside(_ lost: Arrow) -> Bool {
     showsIncidents && severance == nil && [.append, .ok, .no].contains(lost.messageClass)
+  }
+
+  /// Whether it is of a round of a leader without a majority, and dies at a cut.
+  func isInVain(_ arrow: Arrow) -> Bool {
+    showsIncidents && arrow.fate == .lost(.partition) && arrow.messageClass == .append && !isOfLeaderInPower(arrow)
   }
 
   /// The first outage that is seen to begin or end, where one node leads throughout and the network is never cut.

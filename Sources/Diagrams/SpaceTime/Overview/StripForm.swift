@@ -88,7 +88,7 @@ struct StripForm {
     let gap = isCrowded ? 96 : isRoomy ? RightFrame.roomyGap(lanes, slant: overview.slant) : usual
     // Such a sign may stand beside its lane, and must not seem to be of the next one.
     let hasSignsAside = !story.facts.diskFaults.isEmpty
-    let forWords = story.isStormy ? 12.0 : story.showsIncidents && lanes > 4 ? 7 : 0
+    let forWords = story.isStormy || story.isGistOfThree ? 12.0 : story.showsIncidents && lanes > 4 ? 7 : 0
     let least = (lanes <= 4 || hasSignsAside ? 40.0 : lanes > 6 ? 30 : 33) + forWords
     let closer = story.showsGist && !zooms.isEmpty ? least : gap
     let frame = overview.frame(gap: story.followsAcceptor ? Self.gapOfDuel : min(gap, closer), bystanders: bystanders)

@@ -27,6 +27,15 @@ extension DrawnRun {
     return kept.map(close).max().map { Gist.Exchange(arrows: kept, from: exchange.from, to: min($0, exchange.to)) }
   }
 
+  /// The first round of a leader without the answers that bring nothing about: only a story has room for those.
+  fileprivate func withoutWelcome(_ exchange: Gist.Exchange) -> Gist.Exchange {
+    guard isGistOfThree, isVictory(exchange.arrows[0].departure),
+      !exchange.arrows.contains(where: { $0.messageClass == .ok && changesLane($0.arrival) || bringsAbout($0) })
+    else { return exchange }
+    let kept = exchange.arrows.filter { $0.messageClass != .ok || $0.isLost }
+    return Gist.Exchange(arrows: kept, from: exchange.from, to: min(kept.map(close).max() ?? .never, exchange.to))
+  }
+
   /// Whether the picture cannot be understood without it: it tells of the write that a stale read misses, of the turn to the value that ends a duel, or of a ``loneRival``.
   func isPremise(_ callout: Callout) -> Bool {
     if isDuel { return callout.tellsAdoption }
@@ -108,6 +117,8 @@ extension ZoomWindow {
         {
           break
         }
+        // Between two tears, requests that all die at a cut would leave a part with nothing in it.
+        if isTorn, tears > 0, !hasMessagesSinceTear, passage.arrows.last?.isDoomed == true { break }
         let added = max(step.to, passage.window.to) - (isTorn ? step.from : passage.window.to)
         toScale += Double(added.microseconds) / latency
         tears += isTorn ? 1 : 0
@@ -130,7 +141,7 @@ extension ZoomWindow {
         let score =
           weight + shown - 4 * idle - 12 * excess - costsOfTears[tears] * (story.isAboutTakeover && tears > 1 ? 3 : 1)
         if weight > 0, hasMessagesSinceTear, !winsSecond(index + 1, in: steps, victories),
-          shown > (story.keepsEnds ? 1 : overwriting == nil ? 3 : 2),
+          shown > (story.keepsEnds || story.showsIncidents && story.nodes.count == 3 ? 1 : overwriting == nil ? 3 : 2),
           score > best?.score ?? 0
         {
           best = (score, passage)
@@ -165,19 +176,27 @@ extension ZoomWindow {
     return passage.withoutLosers(in: story).withoutUnanswered(in: story)
   }
 
-  /// What a passage cannot do without, though it may be of other exchanges: the message that overwrites the entry of the headline, and
-  /// all votes that are counted with one that elects.
+  /// What a passage cannot do without, though it may be of other exchanges: the message that overwrites the entry of the headline,
+  /// all votes that are counted with one that elects, and the round of a commit that has a remark in it.
   private static func evidence(for passage: Passage, _ gist: Gist, in story: DrawnRun) -> [Arrow] {
     let deciding = passage.arrows.filter { $0.messageClass == .yes && story.bringsAbout($0) }
     let lost = story.overwritingOfHeadline
-    return gist.arrows.filter { arrow in
-      guard arrow.fate == .received, passage.window.contains(arrow.end) else { return false }
-      return arrow.target == lost?.node && arrow.end == lost?.at
-        || deciding.contains {
-          ($0.target, $0.type, $0.term) == (arrow.target, arrow.type, arrow.term) && arrow.messageClass == .yes
-            && arrow.end <= $0.end
+    let told = story.caption.callouts.filter { !$0.isRoutine && passage.window.contains($0.at) }.map(\.at)
+    let rounds = gist.exchanges.filter { round in
+      round.from > passage.window.from - story.typicalLatency * 3
+        && round.arrows.contains {
+          $0.messageClass == .ok && told.contains($0.end) && story.bringsAbout($0) && !passage.arrows.contains($0)
         }
     }
+    return rounds.flatMap(\.arrows)
+      + gist.arrows.filter { arrow in
+        guard arrow.fate == .received, passage.window.contains(arrow.end) else { return false }
+        return arrow.target == lost?.node && arrow.end == lost?.at
+          || deciding.contains {
+            ($0.target, $0.type, $0.term) == (arrow.target, arrow.type, arrow.term) && arrow.messageClass == .yes
+              && arrow.end <= $0.end
+          }
+      }
   }
 
   /// The round that does without a node that has crashed, or else that which finds it back; nil where the gist has none.
@@ -217,20 +236,31 @@ extension ZoomWindow {
     return index > 0 && asks(steps[index]) && asks(steps[index - 1]) && steps[index - 1].to > steps[index].from
   }
 
-  /// The exchanges, and between them the instants at which nodes go down, come back or are asked, at which cuts begin and end, and of notes; by start.
+  /// The exchanges, and between them the instants at which nodes go down, come back, are asked or begin to look for a leader, at which cuts begin and end, and of notes; by start.
   private static func steps(of gist: Gist, in story: DrawnRun) -> [Gist.Exchange] {
     let stretches = story.facts.faults
     let instants =
       stretches.flatMap { [$0.from, $0.to] } + story.facts.requests.flatMap(\.attempts).map(\.at)
       + story.facts.notes.map(\.at)
-    let others = Set(instants).filter { story.from < $0 && $0 < story.to }.map {
+    let searches = (story.showsIncidents ? story.localEvents.map(\.event) : []).filter { event in
+      event.kind == .state && event.role == .preCandidate
+        && !gist.exchanges.contains { $0.from <= event.time && event.time <= $0.to }
+    }
+    let others = Set(instants + searches.map(\.time)).filter { story.from < $0 && $0 < story.to }.map {
       Gist.Exchange(arrows: [], from: $0, to: $0)
     }
     // What has waited for a paused node since before a window has no line in it.
     let seen = gist.exchanges.filter { $0.arrows.contains { $0.landing >= story.from } }
-    let exchanges = story.caption.isAboutIncidents ? seen.compactMap(story.withoutHarmlessLosses) : seen
-    return (others + exchanges).enumerated()
+    let exchanges =
+      story.caption.isAboutIncidents ? seen.compactMap(story.withoutHarmlessLosses).map(story.withoutWelcome) : seen
+    let all = (others + exchanges).enumerated()
       .sorted { ($0.element.from, $0.offset) < ($1.element.from, $1.offset) }.map(\.element)
+    // Far from all else, the end of a cut lies within a tear, and needs no second one.
+    let reach = Elapsed(microseconds: Int64(Double(story.typicalLatency.microseconds) * tearingLatencies))
+    return all.filter { step in
+      !step.arrows.isEmpty || !story.showsIncidents || !story.facts.cuts.contains { $0.stretch.to == step.from }
+        || all.count { $0.from < step.from + reach && step.from - reach < $0.to } > 1
+    }
   }
 
   /// Of the remarks in it: minor ones are not worth a tear, and what the headline is about outweighs any three others.
@@ -243,6 +273,10 @@ extension ZoomWindow {
     }
     let isHeaded =
       story.caption.focus.map(window.contains) ?? told.contains { $0.backsHeadline && !story.isFault(at: $0.at) }
-    return told.reduce(0) { $0 + max(2 * $1.weight - 90, 10) } + (isHeaded ? 300 : 0)
+    // Of takeovers that weigh about the same, that which ends the longest standstill.
+    let standstills = story.showsIncidents && !told.isEmpty ? story.facts.unwritable.filter { !$0.isStartUp } : []
+    let endsLongest =
+      standstills.count > 1 && standstills.max { $0.length < $1.length }.map { window.contains($0.to) } == true
+    return told.reduce(0) { $0 + max(2 * $1.weight - 90, 10) } + (isHeaded ? 300 : 0) + (endsLongest ? 20 : 0)
   }
 }

@@ -17,7 +17,7 @@ extension Panel {
     }
     let fill = style.paper == canvas.theme.panel ? canvas.theme.paper : canvas.theme.panel
     FoldBand(fold: fold, axes: axes, near: near, far: far, isFlat: isFlat(fold), takenUpTo: discs.map(\.maxY).max())
-      .draw(fill: fill, words: wordsWithHeal(fold), on: &canvas)
+      .draw(fill: fill, words: wordsWithCuts(fold), on: &canvas)
   }
 
   /// Whether what it hides is a rhythm that goes on, and no silence.
@@ -79,14 +79,21 @@ extension Panel {
     return story.showsChains ? leftOut : ["\(length) without a change", length]
   }
 
-  /// "heartbeat rounds go on for the last 227 ms", where a run ends in the fold, and its last leader sends nothing but empty rounds in it.
+  /// "heartbeat rounds go on for the last 227 ms", where a run ends in the fold, and its last leader sends nothing but empty rounds in it;
+  /// "the leader’s rounds …" where some carry entries, but no client is served in it.
   private func words(ofRoutineEnd fold: TimeMap.Fold, _ rounds: [Arrow]) -> String? {
     guard fold.to == story.timeline.header.end, let lead = story.facts.leaderships.last, lead.stretch.isOpen,
-      lead.stretch.from <= fold.from,
-      rounds.allSatisfy({ $0.kindWord == rounds[0].kindWord && $0.detail.isEmpty && $0.source == lead.node }),
+      lead.stretch.from <= fold.from, rounds.allSatisfy({ $0.source == lead.node }),
       !story.facts.outages.contains(where: { $0.node == lead.node && fold.from < $0.stretch.to })
     else { return nil }
-    return "\(rounds[0].kindWord) rounds go on for the last \(fold.to - axes.time.hidden(fold).from)"
+    let areEmpty = rounds.allSatisfy { $0.kindWord == rounds[0].kindWord && $0.detail.isEmpty }
+    guard
+      areEmpty
+        || story.showsIncidents && story.commands(committed: { $0 > fold.from }) == 0
+          && story.facts.requests.allSatisfy({ $0.at < fold.from })
+    else { return nil }
+    let kind = areEmpty ? rounds[0].kindWord : "the \(story.dialect.word(.leader))’s"
+    return "\(kind) rounds go on for the last \(fold.to - axes.time.hidden(fold).from)"
   }
 
   /// Folds reach over all lanes; down they begin at the axis.
@@ -96,12 +103,16 @@ extension Panel {
       : (style.tearsFrom ?? breadth.near + 5, breadth.far - 5)
   }
 
-  /// The words of a fold, which begin with the end of a cut where it hides one.
-  private func wordsWithHeal(_ fold: TimeMap.Fold) -> [String] {
-    let heals = story.facts.cuts.map(\.stretch.to).filter { fold.from < $0 && $0 < fold.to && axes.time.isFolded($0) }
-    guard fold.tear == .quiet, !heals.isEmpty else { return foldWords(fold) }
+  /// The words of a fold, which tell of a cut where it hides the beginning or the end of one.
+  private func wordsWithCuts(_ fold: TimeMap.Fold) -> [String] {
+    func hides(_ instant: Instant) -> Bool { fold.from < instant && instant < fold.to && axes.time.isFolded(instant) }
+    let cuts = story.facts.cuts.map(\.stretch).filter { hides($0.from) || hides($0.to) }
+    guard fold.tear == .quiet, !cuts.isEmpty else { return foldWords(fold) }
+    let (begins, heals) = (cuts.contains { hides($0.from) }, cuts.contains { hides($0.to) })
+    let change =
+      !begins ? "the cut heals" : !heals ? "a cut begins" : cuts.count == 1 ? "a cut comes and goes" : "cuts change"
     let (from, to) = axes.time.hidden(fold)
-    return ["the cut heals within these \(to - from)", "\(to - from): the cut heals"]
+    return ["\(change) within these \(to - from)", "\(to - from): \(change)"]
   }
 
   /// The words for repeated rounds, which say so where these stop well before the fold ends: that may be why somebody times out.

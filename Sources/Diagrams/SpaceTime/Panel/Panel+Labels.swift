@@ -214,8 +214,11 @@ extension Panel {
       if style.labels != .none, isCovered(layout) { return false }
       switch style.labels {
       case .all where style.abdication != nil: return layout.arrow == arrows.last { !$0.arrow.isLost }?.arrow
-      case .all
-      where isBusy && layout.arrow.isRoutine || isLabelledGist && layout.arrow.isDoomed && !layout.arrow.isAnswer:
+      case .all where isLabelledGist && layout.arrow.isDoomed && !layout.arrow.isAnswer:
+        // The rounds of two leaders differ in their terms.
+        let term = layout.arrow.messageClass == .append ? " \(layout.arrow.term)" : ""
+        return layout.visible.length > 16 && named.insert(layout.arrow.type + term).inserted
+      case .all where isBusy && layout.arrow.isRoutine:
         return layout.visible.length > 16 && named.insert(layout.arrow.type).inserted
       case .all: return layout.visible.length > 16 && !explained.contains(layout.arrow)
       case .rare where decisive != nil: return layout.visible.length > 16 && !lost.contains(layout.arrow)

@@ -54,9 +54,9 @@ extension Panel {
 
 extension DrawnRun {
   /// Whether some of these messages end at crosses that could be taken for those of crashes, as between the close lanes of four nodes
-  /// and more. Those at a wall could not. A chronicle and a log say at each crash what it is.
+  /// and more, or among the few lines of a gist. Those at a wall could not. A chronicle and a log say at each crash what it is.
   func hasCrossesLikeCrashes(among lines: [Arrow]) -> Bool {
-    timeline.nodes.count > 3 && !facts.isImported && !isChronicle
+    (timeline.nodes.count > 3 || isGistOfThree) && !facts.isImported && !isChronicle
       && lines.contains { $0.isLost && $0.fate != .lost(.partition) }
   }
 }

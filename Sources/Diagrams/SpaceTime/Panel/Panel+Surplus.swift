@@ -53,7 +53,9 @@ extension Panel {
       ($0.type, $0.detail, $0.fate) == (line.type, line.detail, .received) && lanes[$0.target] != nil
     }
     let consents = requests.compactMap(story.consent)
-    guard let last = consents.first(where: { drawn.contains($0) && completesQuorum($0) }) else {
+    // Among three nodes one consent is the majority.
+    let deciding = consents.filter { completesQuorum($0) || story.isGistOfThree && story.bringsAbout($0) }
+    guard let last = deciding.first(where: drawn.contains) else {
       if story.isGreeting(line), line.detail.isEmpty {
         return requests.count { !drawn.contains($0) } > Self.mostPaleRequests ? [] : requests
       }

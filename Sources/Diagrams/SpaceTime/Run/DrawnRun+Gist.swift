@@ -267,8 +267,12 @@ extension DrawnRun {
 
   /// Whether it is of the first round of a leader, arrives, and deposes nobody.
   func isGreeting(_ arrow: Arrow) -> Bool {
-    arrow.messageClass == .append && !arrow.isLost && !endsLead(arrow)
-      && facts.leaderships.contains { $0.node == arrow.source && $0.stretch.from == arrow.start }
+    arrow.messageClass == .append && !arrow.isLost && !endsLead(arrow) && isVictory(arrow.departure)
+  }
+
+  /// Whether a node begins to lead in that step.
+  func isVictory(_ step: NodeStep) -> Bool {
+    facts.leaderships.contains { $0.node == step.node && $0.stretch.from == step.at }
   }
 
   /// Whether the gist is shown of a run in which some links are cut more than once, and no cut parts all nodes.

@@ -17,15 +17,30 @@ extension DrawnRun {
       story.mayRearrange = options.nodes.isEmpty && story.nodes.count > 4 && !facts.hasGroups
     }
     story.allowsGist = story.hasGist
-    // Even three nodes make a tangle in a storm, or against an adversary; and what timers bring about lies in none of their messages.
+    // Even three nodes make a tangle in a storm, against an adversary, or among many rounds; and what timers bring about lies in none of their messages.
     story.showsGist =
       story.allowsGist
-      && (story.nodes.count > 3 || story.isStormy || Passage.holdUp(in: story) != nil
+      && (story.nodes.count > 3 || story.isStormy || story.isLongAmongThree || Passage.holdUp(in: story) != nil
         || story.caption.focus != nil && Abdication(in: story) != nil)
     story.isChronicle = story.caption.isChronicle && options.orientation != .down
     if story.isChronicle { story.showsGist = true }
     return story.showsGist ? story.withFirstCommits() : story
   }
+
+  /// Across a page, more rounds of a leader stand as close as a fence.
+  private static let mostRoundsInFull: Int64 = 25
+
+  /// Whether a few incidents of three nodes lie among so many rounds that these would take the page.
+  var isLongAmongThree: Bool {
+    guard sparesCrowds, timeline.nodes.count == 3, caption.isAboutIncidents, let period = heartbeatPeriod else {
+      return false
+    }
+    return facts.end - .zero > period * Self.mostRoundsInFull
+  }
+
+  /// Whether it is the gist of a few incidents among three nodes. There an election has room for what goes to a node that is down, and
+  /// for the answers to the first round of its winner.
+  var isGistOfThree: Bool { showsIncidents && timeline.nodes.count == 3 && !isStormy }
 
   /// In usual latencies: across a page, the lines of a longer time stand too upright for words.
   private static let longestCloseUp: Int64 = 20

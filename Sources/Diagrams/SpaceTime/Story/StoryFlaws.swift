@@ -8,8 +8,11 @@ enum StoryFlaws {
   /// What it costs that some nodes share a column, whose words stand on their side.
   static let costOfBundle = 20.0
 
-  /// What it costs that a usual latency takes so few pixels: below 90, pills, heads and words crowd each other, and below 52 badly.
-  static func cost(ofFall pixels: Double) -> Double { max(90 - pixels, 0) / 3 + max(52 - pixels, 0) }
+  /// The pixels for a usual latency below which pills, heads and words crowd each other badly.
+  static let crowdedFall = 52.0
+
+  /// What it costs that a usual latency takes so few pixels; the crowding begins at 90.
+  static func cost(ofFall pixels: Double) -> Double { max(90 - pixels, 0) / 3 + max(crowdedFall - pixels, 0) }
 
   /// What the flaws of a scene cost together; a single message without words costs 2. O(messages²).
   static func cost(of panels: [Panel], in scene: Scene) -> Double {

@@ -110,7 +110,8 @@ struct StoryPlan {
     } else {
       ways += single.map { way(all, $0) }
     }
-    guard isForced || order.count <= SpaceTimeFigure.mostStoryLanes else { return ways }
+    // Three lanes have room for two columns, but in those several incidents are shreds.
+    guard isForced || order.count <= SpaceTimeFigure.mostStoryLanes && !story.isGistOfThree else { return ways }
     return ways + (two + tall).map { way(all, $0) } + (isForced ? [way(all, tall[tall.count - 1], tilt: 5)] : [])
   }
 
@@ -277,6 +278,9 @@ struct StoryPlan {
       }
       guard scale > least else { return nil }
       scale = max(scale * 0.94, least)
+      // A scale that only saves a tear leaves that pause blank, which is not worth crowded messages.
+      let savesOnlyTear = story.showsGist && !takesAnyHeight && !fits && maps.allSatisfy { $0.end <= height }
+      if savesOnlyTear, Double(story.typicalLatency.microseconds) * scale < StoryFlaws.crowdedFall { return nil }
     }
   }
 
