@@ -151,7 +151,7 @@ struct GistStrip {
       let isNeeded =
         zooms.contains { $0.arrows.contains(arrow) }
         ? isEnlarged && endsLead : !isEnlarged && told.contains(arrow.message) || overview.tellsDeposition(by: arrow)
-      return isNeeded && !overview.story.hasFlappingLinks
+      return (isNeeded || endsLead && overview.story.isGistOfThree) && !overview.story.hasFlappingLinks
         || arrow.isLostByChance && !overview.story.isLostOnWayToFallen(arrow)
           && !zooms.contains { $0.arrows.contains(arrow) }
     }
