@@ -88,7 +88,7 @@ struct PictureArguments: ParsableArguments {
 
   @Flag(
     inversion: .prefixedNo,
-    help: "Among four nodes and more, and of logs, draw only the messages that decide; count the rest.")
+    help: "Of many nodes, long runs and logs, draw only the messages that decide; count the rest.")
   var gist = true
 
   @Option(help: "Write logical clocks where messages leave and arrive, in the figure space-time: lamport or vector.")

@@ -65,6 +65,25 @@ struct ThreeNodesTests: SpaceTimeCases {
     #expect(explains(try scene(run)) && !explains(try scene(run) { $0.gist = false }))
   }
 
+  @Test func `a node that takes over twice has its first wait measured once`() throws {
+    let events = ["at: 500ms, crash: leader", "at: 800ms, crash: leader", "at: 840ms, restart: stopped"]
+    for seed in 0..<16 as Range<UInt64> {
+      let waits = words(in: try scene(ownRun(seed: seed, nodes: 3, seconds: 2, events))) { $0.style == "timeout" }
+      #expect(Set(waits.map { $0.filter(\.isNumber) }).count == waits.count, "seed \(seed)")
+    }
+  }
+
+  @Test func `a flaw is told among all messages too`() throws {
+    let scene = try scene(run("raft-split-vote", seed: 7, ["flaws": "votesTwice"]))
+    #expect(words(in: scene) { _ in true }.contains { $0.hasPrefix("The flaw") })
+  }
+
+  @Test func `a majority that is lost for good is no stop that is summed up with others`() throws {
+    for (seed, run) in try runs(["at: 700ms, crash: leader", "at: 2880ms, crash: leader"]).enumerated() {
+      #expect(try !scene(run).title.hasSuffix("in all"), "seed \(seed)")
+    }
+  }
+
   @Test func `a short run keeps all its messages and its first election`() throws {
     for (seed, run) in try runs(seconds: 1, ["at: 500ms, crash: leader"]).enumerated() {
       let scene = try scene(run)

@@ -38,6 +38,7 @@ enum SpaceTimeFigure {
     let maySpare = options.gist && options.stamps == nil
     let isWhole = options.isOfWhole(facts)
     if maySpare, isWhole || story.isTangle { story = (isWhole ? story : story.asWindow).sparing(options) }
+    story = story.withoutNeedlessPrinciples
     let canvas = Canvas(theme: options.theme, measurer: measurer, dialects: [facts.dialect])
     if story.isChronicle { return TextureForm(.chronicle(of: story, options, canvas), in: story).scene(canvas) }
     let isOfOutage = maySpare && story.isOfUprightVotes(width: options.width)
@@ -162,14 +163,9 @@ enum SpaceTimeFigure {
 
   /// The callouts inside the window that concern a drawn node, by instant.
   static func callouts(_ story: DrawnRun, _ options: FigureOptions) -> [Callout] {
-    var callouts = options.printed(story.caption.callouts).filter {
+    options.printed(story.caption.callouts).filter {
       story.contains($0.at) && ($0.node.map(story.nodes.contains) ?? true)
     }
-    // Where three nodes have all their lines, those explain the protocol.
-    if story.timeline.nodes.count == 3, !story.isGistOfThree {
-      for index in callouts.indices { callouts[index].principle = nil }
-    }
-    return callouts
   }
 
   /// For the subtitle of a picture that leaves messages out.

@@ -14,7 +14,7 @@ extension Episodes {
     guard facts.leaderships.count == 1, let lead = facts.leaderships.first, facts.window == nil,
       facts.timeline.events.first(where: { $0.kind == .append })?.time == .zero,
       // What a client asks for at once is no log that the run begins with.
-      !facts.requests.contains(where: { $0.at == lead.stretch.from })
+      lead.stretch.from > .zero || facts.requests.first?.at != .zero
     else { return nil }
     let before = facts.logs(at: lead.stretch.from)
     let after = facts.logs(at: facts.end)

@@ -67,9 +67,9 @@ extension Story {
     {
       return timeWithoutWrites(all)
     }
-    // Who reads of one stop takes it for the longest.
+    // Who reads of one stop takes it for the longest. One that has no end may be.
     let named = (headline as? MajorityLost)?.standstill.stretch.from ?? successor(in: headline)?.stretch.from
-    if let stop = named.flatMap({ time in caused.last { $0.from <= time } }),
+    if let stop = named.flatMap({ time in caused.last { $0.from <= time } }), !stop.isOpen,
       caused.contains(where: { $0.length > stop.length })
     {
       return timeWithoutWrites(all)

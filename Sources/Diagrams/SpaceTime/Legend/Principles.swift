@@ -1,5 +1,6 @@
 import Facts
 import Telling
+import Timelines
 
 /// What a picture explains of its protocol, beside what it tells of its run.
 enum Principles {
@@ -28,6 +29,16 @@ extension Page {
     // The more there is to tell of incidents, the less of a lecture it bears.
     let principles = Principles.chosen(for: remarks) { !story.showsIncidents || $0.count <= max(8 - remarks.count, 2) }
     return drawNotes(remarks.map(\.text), principles: principles, from: y, on: &canvas)
+  }
+}
+
+extension DrawnRun {
+  /// Among three nodes only a gist has principles: else the lines say as much, or leave no room. What a flaw is, is told in any case.
+  var withoutNeedlessPrinciples: DrawnRun {
+    guard timeline.nodes.count == 3, !isGistOfThree, facts.flaws.isEmpty else { return self }
+    var story = self
+    for index in caption.callouts.indices { story.caption.callouts[index].principle = nil }
+    return story
   }
 }
 

@@ -78,7 +78,9 @@ extension Overview {
   /// The nodes that are down or paused from before an enlargement to its end, and have no line in it: the overview shows them.
   private func deadLanes(of zoom: ZoomPanel) -> [NodeID] {
     let ends = Set(zoom.arrows.flatMap(story.ends))
-    guard options.nodes.isEmpty, ends.count > 2, story.facts.transaction == nil else { return [] }
+    guard options.nodes.isEmpty, ends.count > (story.isGistOfThree ? 1 : 2), story.facts.transaction == nil else {
+      return []
+    }
     let cuts = story.facts.cuts.filter { $0.stretch.from <= zoom.part.to && zoom.part.from <= $0.stretch.to }
     // A wall needs a lane on either side.
     let alone = cuts.flatMap(\.sides).filter(ends.isDisjoint).joined()

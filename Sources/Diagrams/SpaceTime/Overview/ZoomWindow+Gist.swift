@@ -29,10 +29,11 @@ extension DrawnRun {
 
   /// The first round of a leader without the answers that bring nothing about: only a story has room for those.
   fileprivate func withoutWelcome(_ exchange: Gist.Exchange) -> Gist.Exchange {
-    guard isGistOfThree, isVictory(exchange.arrows[0].departure),
-      !exchange.arrows.contains(where: { $0.messageClass == .ok && changesLane($0.arrival) || bringsAbout($0) })
-    else { return exchange }
-    let kept = exchange.arrows.filter { $0.messageClass != .ok || $0.isLost }
+    guard isGistOfThree, isVictory(exchange.arrows[0].departure) else { return exchange }
+    let kept = exchange.arrows.filter { arrow in
+      arrow.messageClass != .ok || arrow.isLost || bringsAbout(arrow)
+        || facts.milestones.contains { $0.node == arrow.target && $0.at == arrow.end }
+    }
     return Gist.Exchange(arrows: kept, from: exchange.from, to: min(kept.map(close).max() ?? .never, exchange.to))
   }
 

@@ -24,6 +24,7 @@ extension DrawnRun {
         || story.caption.focus != nil && Abdication(in: story) != nil)
     story.isChronicle = story.caption.isChronicle && options.orientation != .down
     if story.isChronicle { story.showsGist = true }
+    story.isGistOfThree = story.showsIncidents && timeline.nodes.count == 3 && !story.isStormy
     return story.showsGist ? story.withFirstCommits() : story
   }
 
@@ -37,10 +38,6 @@ extension DrawnRun {
     }
     return facts.end - .zero > period * Self.mostRoundsInFull
   }
-
-  /// Whether it is the gist of a few incidents among three nodes. There an election has room for what goes to a node that is down, and
-  /// for the answers to the first round of its winner.
-  var isGistOfThree: Bool { showsIncidents && timeline.nodes.count == 3 && !isStormy }
 
   /// In usual latencies: across a page, the lines of a longer time stand too upright for words.
   private static let longestCloseUp: Int64 = 20

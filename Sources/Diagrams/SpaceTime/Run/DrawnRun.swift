@@ -44,6 +44,9 @@ struct DrawnRun {
   private(set) var keepsEnds = false
   /// Whether its picture draws the ``Gist`` and counts the rest.
   var showsGist = false
+  /// Whether that is of a few incidents among three nodes. There an election has room for what goes to a node that is down, and for the
+  /// answers to the first round of its winner.
+  var isGistOfThree = false
   /// Whether its picture is the texture of a ``Chronicle``: faults and leaders with words at their marks.
   var isChronicle = false
   /// Whether it is drawn message by message below a chronicle.

@@ -52,6 +52,8 @@ extension DrawnRun {
         let call = arrows.filter({
           $0.target == winner && $0.messageClass == .append && $0.fate == .received && $0.end < start
         }).map(\.end).max(),
+        // Who has led since has waited for another takeover.
+        !facts.leaderships.contains(where: { $0.node == winner && call < $0.stretch.from && $0.stretch.from < start }),
         // One of an old term, which it refuses, is heard and sets no timer.
         !arrows.contains(where: { $0.source == winner && $0.start == call && $0.messageClass == .no }),
         let expiry = nodeEvents[winner]?.first(where: { $0.time > call && [.state, .crash, .pause].contains($0.kind) }),
