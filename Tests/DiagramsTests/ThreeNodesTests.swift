@@ -74,7 +74,7 @@ struct ThreeNodesTests: SpaceTimeCases {
   }
 
   @Test func `a flaw is told among all messages too`() throws {
-    let scene = try scene(run("raft-split-vote", seed: 7, ["flaws": "votesTwice"]))
+    let scene = try scene(run("raft-split-vote", seed: 7, ["flaws": "votesTwice"])) { $0.orientation = .right }
     #expect(words(in: scene) { _ in true }.contains { $0.hasPrefix("The flaw") })
   }
 
