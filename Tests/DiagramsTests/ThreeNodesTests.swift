@@ -62,7 +62,8 @@ struct ThreeNodesTests: SpaceTimeCases {
     func explains(_ scene: Scene) -> Bool {
       words(in: scene) { _ in true }.contains { $0.hasPrefix("Nobody votes twice") }
     }
-    #expect(explains(try scene(run)) && !explains(try scene(run) { $0.gist = false }))
+    let (gist, all) = (try scene(run), try scene(run) { $0.gist = false })
+    #expect(explains(gist) && !explains(all))
   }
 
   @Test func `a node that takes over twice has its first wait measured once`() throws {
