@@ -51,7 +51,7 @@ extension Story {
     return Set(routine.dropFirst(keepsOne ? 1 : 0).map(\.request.number))
   }
 
-  /// The same headline, unless it tells of one takeover and writes stop for half as long again at other times, or of a stop that is not the longest, or only counts elections, or
+  /// The same headline, unless it tells of one takeover or time without a majority and writes stop for half as long again at other times, or of a stop that is not the longest, or only counts elections, or
   /// blames a fault that comes when they have long stopped: then for how long writes stop in all.
   func orCostOfAll(_ headline: any Headline) -> any Headline {
     guard hasFewIncidents || facts.servesThroughFaults && facts.hasOneLog && !facts.isImported, majority.isKnown,
@@ -76,7 +76,8 @@ extension Story {
     }
     guard run.isWhole else { return headline }
     let split = (headline as? SplitVotes).flatMap { $0.previous == nil ? nil : $0.lost.first?.start }
-    let own = (successor(in: headline)?.stretch.from ?? split).flatMap { time in caused.last { $0.from <= time } }
+    let own = (named ?? split).flatMap { time in caused.last { $0.from <= time } }
+    if headline is MajorityLost, own?.isOpen == true { return headline }
     // A deposition is the rarer lesson, and counts thrice.
     let deposition = Self.deposed(in: headline).flatMap { old in caused.last { $0.from <= old.stretch.to } }
     guard let told = headline is ElectionsCounted ? .zero : own?.length ?? deposition.map({ $0.length * 3 }),

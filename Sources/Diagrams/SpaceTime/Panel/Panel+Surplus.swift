@@ -96,11 +96,12 @@ extension DrawnRun {
     }
   }
 
-  /// The consents to `drawn` requests that find who asks down, and are not drawn. None beside a loss by chance, whose cross theirs would drown.
+  /// The consents to `drawn` requests that find who asks down, and are not drawn. None beside a loss by chance, whose cross theirs would drown,
+  /// nor among three nodes, where other lines to a node that is down are not pale.
   ///
   /// - Parameter withEntries: whether those to entries are among them, for which only a story has room.
   func unheardConsents(to drawn: [Arrow], withEntries: Bool) -> [Arrow] {
-    guard showsGist, !drawn.contains(where: \.isLostByChance) else { return [] }
+    guard showsGist, !isGistOfThree, !drawn.contains(where: \.isLostByChance) else { return [] }
     let requests = drawn.filter { $0.fate == .received && ($0.messageClass == .ask || withEntries && $0.isLaden) }
     return requests.compactMap(consent).filter { $0.fate == .lost(.down) && !drawn.contains($0) }
   }

@@ -82,7 +82,9 @@ extension DrawnRun {
       $0.at > max(settled, done) && !$0.isRoutine && !$0.setsScene && !isRepeatedAfterFault($0)
     }?.at
     let trigger = [firstFault, asked, told].compactMap { $0 }.min() ?? to
-    let round = arrows.first { $0.messageClass == .append && $0.start < trigger && trigger < $0.end }
+    // Three lanes have room for one that is just over: these are the heartbeats that followers go on to miss.
+    let reach = Elapsed(microseconds: isGistOfThree ? typicalLatency.microseconds * 3 / 2 : 0)
+    let round = arrows.first { $0.messageClass == .append && $0.start < trigger && trigger < $0.end + reach }
     let isAsked = trigger == asked
     let first = round.flatMap { isAsked || $0.start <= victory ? nil : $0.start } ?? trigger
     // Before its cross, the ribbon of a leader has room for its word; many lanes have a larger scale.
