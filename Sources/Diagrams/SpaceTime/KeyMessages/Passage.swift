@@ -46,6 +46,7 @@ struct Passage {
     let kept = passage.arrows
     passage.arrows.removeAll { ask in
       ask.messageClass == .ask && !ask.isLost && !kept.contains { isAnswered(ask, by: $0) } && !story.endsLead(ask)
+        && !(story.isGistOfThree && story.endsCandidacy(ask))
     }
     return passage
   }

@@ -103,7 +103,7 @@ struct GistStrip {
     let areFew =
       (story.showsIncidents || story.keepsEnds)
       && story.nodes.count { Lane($0, in: story).terms.count <= mostPills } * 2 > story.nodes.count
-    return isTakeover || isSteady || areFew ? .all : .ofCandidates
+    return isTakeover || isSteady || areFew || story.isGistOfThree ? .all : .ofCandidates
   }
 
   /// The messages that the overview of a gist draws as lines.

@@ -37,6 +37,13 @@ extension DrawnRun {
     return Gist.Exchange(arrows: kept, from: exchange.from, to: min(kept.map(close).max() ?? .never, exchange.to))
   }
 
+  /// Among a few incidents, the instants at which a node begins to look for a leader while no key message is on its way.
+  fileprivate func searches(outside gist: Gist) -> Set<Instant> {
+    guard showsIncidents else { return [] }
+    let starts = localEvents.map(\.event).filter { $0.kind == .state && $0.role == .preCandidate }.map(\.time)
+    return Set(starts.filter { start in !gist.exchanges.contains { $0.from <= start && start <= $0.to } })
+  }
+
   /// Whether the picture cannot be understood without it: it tells of the write that a stale read misses, of the turn to the value that ends a duel, or of a ``loneRival``.
   func isPremise(_ callout: Callout) -> Bool {
     if isDuel { return callout.tellsAdoption }
@@ -96,6 +103,7 @@ extension ZoomWindow {
     let muddled = overwriting.map { muddle(before: $0, gist, in: story) } ?? []
     let steps = steps(of: gist, in: story).filter { !$0.arrows.contains(where: muddled.contains) }
     let latency = Double(max(story.typicalLatency.microseconds, 1))
+    let searches = story.searches(outside: gist)
     var best: (score: Int, passage: Passage)?
     let earliest = overwriting.flatMap { start(of: $0, steps, in: story) } ?? story.missedWriteOfHeadline ?? story.from
     let opening = earliest == story.from ? nil : steps.first { $0.from >= earliest && !$0.arrows.isEmpty }?.from
@@ -118,8 +126,9 @@ extension ZoomWindow {
         {
           break
         }
-        // Between two tears, requests that all die at a cut would leave a part with nothing in it.
-        if isTorn, tears > 0, !hasMessagesSinceTear, passage.arrows.last?.isDoomed == true { break }
+        // Between two tears, a search that only begins, or requests that all die at a cut, would be a part with nothing in it.
+        let isFutile = searches.contains(passage.window.to) || passage.arrows.last?.isDoomed == true
+        if isTorn, tears > 0, !hasMessagesSinceTear, isFutile { break }
         let added = max(step.to, passage.window.to) - (isTorn ? step.from : passage.window.to)
         toScale += Double(added.microseconds) / latency
         tears += isTorn ? 1 : 0
@@ -243,11 +252,7 @@ extension ZoomWindow {
     let instants =
       stretches.flatMap { [$0.from, $0.to] } + story.facts.requests.flatMap(\.attempts).map(\.at)
       + story.facts.notes.map(\.at)
-    let searches = (story.showsIncidents ? story.localEvents.map(\.event) : []).filter { event in
-      event.kind == .state && event.role == .preCandidate
-        && !gist.exchanges.contains { $0.from <= event.time && event.time <= $0.to }
-    }
-    let others = Set(instants + searches.map(\.time)).filter { story.from < $0 && $0 < story.to }.map {
+    let others = story.searches(outside: gist).union(instants).filter { story.from < $0 && $0 < story.to }.map {
       Gist.Exchange(arrows: [], from: $0, to: $0)
     }
     // What has waited for a paused node since before a window has no line in it.
