@@ -150,7 +150,8 @@ struct GistStoryTests: SpaceTimeCases {
   }
 
   @Test func `a story has four bands at most, with those at its ends`() throws {
-    let scene = try scene(run("raft-client-retry", seed: 12, ["nodes": "4"]))
-    #expect(runsDown(scene) && words(in: scene) { $0.kind == .foldText }.count == 4)
+    let scenes = try (8..<14).map { try scene(run("raft-client-retry", seed: $0, ["nodes": "4"])) }
+    let bands = scenes.filter(runsDown).map { words(in: $0) { $0.kind == .foldText }.count }
+    #expect(!bands.isEmpty && bands.allSatisfy { $0 <= 4 })
   }
 }

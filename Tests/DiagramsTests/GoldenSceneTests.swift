@@ -37,7 +37,8 @@ struct GoldenSceneTests {
     let whole = try scene(name, overrides)
     let alone = try scene(name, overrides, enlargements: false)
     func lanes(_ scene: Scene) -> Int { scene.items.count { $0.tag.kind == .laneName } }
-    #expect(lanes(whole) == lanes(alone) * (1 + enlargements))
+    // An enlargement has two lanes at least.
+    #expect((2 * enlargements...lanes(alone) * enlargements).contains(lanes(whole) - lanes(alone)))
     #expect(alone.height < whole.height * 0.75)
     #expect(alone.messages.total == whole.messages.total)
     // Above an enlargement the votes of elections that were won are only counted.

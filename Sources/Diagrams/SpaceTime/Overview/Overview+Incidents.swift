@@ -99,7 +99,7 @@ extension Overview {
 
 extension DrawnRun {
   /// Whether it is about incidents among so many nodes or messages that its overview has roles and faults, and few lines.
-  var showsIncidents: Bool { caption.isAboutIncidents && sparesCrowds && (timeline.nodes.count > 3 || showsGist) }
+  var showsIncidents: Bool { caption.isAboutIncidents && sparesCrowds && (timeline.nodes.count > 3 || isGistOfThree) }
 
   /// Whether a lost message is of a leader's rounds or the replies to them, and a side matter beside its incidents.
   func isAside(_ lost: Arrow) -> Bool {

@@ -97,13 +97,16 @@ extension ZoomWindow {
   /// The exchanges in a row of which the weightiest remarks tell, with the faults between them, where they are few enough to be followed;
   /// nil when no remark tells of any. It neither begins nor ends with a fault far from all messages: that the overview shows as well.
   /// It may end with the request that the headline is about.
-  static func passage(of gist: Gist, in overview: Overview) -> Passage? {
-    let story = overview.story
+  static func passage(of gist: Gist, in plain: Overview) -> Passage? {
+    let story = plain.story
     let overwriting = story.overwritingOfHeadline
     let muddled = overwriting.map { muddle(before: $0, gist, in: story) } ?? []
     let steps = steps(of: gist, in: story).filter { !$0.arrows.contains(where: muddled.contains) }
     let latency = Double(max(story.typicalLatency.microseconds, 1))
     let searches = story.searches(outside: gist)
+    // The remark on a heal within a tear stays in the overview, and is no reason to go on.
+    let hiddenHeals = story.facts.cuts.map(\.stretch.to).filter { heal in !steps.contains { $0.from == heal } }
+    let overview = plain.with(plain.callouts.filter { !hiddenHeals.contains($0.at) })
     var best: (score: Int, passage: Passage)?
     let earliest = overwriting.flatMap { start(of: $0, steps, in: story) } ?? story.missedWriteOfHeadline ?? story.from
     let opening = earliest == story.from ? nil : steps.first { $0.from >= earliest && !$0.arrows.isEmpty }?.from
@@ -151,7 +154,7 @@ extension ZoomWindow {
         let score =
           weight + shown - 4 * idle - 12 * excess - costsOfTears[tears] * (story.isAboutTakeover && tears > 1 ? 3 : 1)
         if weight > 0, hasMessagesSinceTear, !winsSecond(index + 1, in: steps, victories),
-          shown > (story.keepsEnds || story.showsIncidents && story.nodes.count == 3 ? 1 : overwriting == nil ? 3 : 2),
+          shown > (story.keepsEnds || story.isGistOfThree ? 1 : overwriting == nil ? 3 : 2),
           score > best?.score ?? 0
         {
           best = (score, passage)

@@ -262,8 +262,9 @@ extension Panel {
     if completesQuorum(arrow) { return widths.decisive }
     if arrow.messageClass == .ok { return widths.usual }
     let votes = arrows.map(\.arrow).filter { $0.messageClass == .yes }
-    // Without a bold one among them, only their colour would tell them from what a leader sends.
-    let areTold = votes.contains(where: completesQuorum) || !arrows.contains { $0.arrow.messageClass == .append }
+    // Without a bold one among them, only their colour would tell them from what a leader sends; among three nodes, in the overview too.
+    let isBesideRounds = story.isGistOfThree || arrows.contains { $0.arrow.messageClass == .append }
+    let areTold = votes.contains(where: completesQuorum) || !isBesideRounds
     return votes.count > 1 && areTold ? widths.usual : nil
   }
 

@@ -24,8 +24,13 @@ extension DrawnRun {
         || story.caption.focus != nil && Abdication(in: story) != nil)
     story.isChronicle = story.caption.isChronicle && options.orientation != .down
     if story.isChronicle { story.showsGist = true }
-    story.isGistOfThree = story.showsIncidents && timeline.nodes.count == 3 && !story.isStormy
+    story.isGistOfThree = story.showsGist && story.hasFewIncidentsOfThree
     return story.showsGist ? story.withFirstCommits() : story
+  }
+
+  /// O(messages).
+  private var hasFewIncidentsOfThree: Bool {
+    sparesCrowds && timeline.nodes.count == 3 && caption.isAboutIncidents && !isStormy
   }
 
   /// Across a page, more rounds of a leader stand as close as a fence.
@@ -33,9 +38,7 @@ extension DrawnRun {
 
   /// Whether a few incidents of three nodes lie among so many rounds that these would take the page.
   var isLongAmongThree: Bool {
-    guard sparesCrowds, timeline.nodes.count == 3, caption.isAboutIncidents, let period = heartbeatPeriod else {
-      return false
-    }
+    guard hasFewIncidentsOfThree, let period = heartbeatPeriod else { return false }
     return facts.end - .zero > period * Self.mostRoundsInFull
   }
 
