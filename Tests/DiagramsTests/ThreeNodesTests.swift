@@ -88,6 +88,17 @@ struct ThreeNodesTests: SpaceTimeCases {
     }
   }
 
+  @Test func `the message that overwrites an entry is enlarged`() throws {
+    let events = [
+      "at: 500ms, partition: [[leader], [others]]", "at: 520ms, propose: x=1, to: leader",
+      "at: 1200ms, propose: x=2, to: leader", "at: 1500ms, heal: all",
+    ]
+    for (seed, run) in try runs(seconds: 2, events).enumerated() {
+      let lost = try #require(RunFacts(of: run, in: library).overwritings.first, "seed \(seed)")
+      #expect(isEnlarged(lost.node, at: lost.at, of: run, in: try scene(run)), "seed \(seed)")
+    }
+  }
+
   @Test func `a short run keeps all its messages and its first election`() throws {
     for (seed, run) in try runs(seconds: 1, ["at: 500ms, crash: leader"]).enumerated() {
       let scene = try scene(run)

@@ -39,7 +39,8 @@ struct GistStrip {
         && !(isOfRoles && (arrow.isRoutine && arrow.detail.isEmpty || arrow.fate == .lost(.partition)))
     }
     let all = enlarged?.overview ?? plain.untangled(for: fewer.filter(guides))
-    let few = enlarged == nil && isOfRoles && !fewer.contains(where: guides) ? all.withFewFollowers : nil
+    let hasOnlyRounds = enlarged == nil && isOfRoles && !fewer.contains(where: guides)
+    let few = hasOnlyRounds ? all.withFewFollowers : nil
     (overview, bystanders, zooms) = (few?.0 ?? all, few?.1 ?? enlarged?.bystanders, enlarged?.zooms ?? [])
     let lanes = overview.frame(gap: 0, bystanders: bystanders).order
     let between = overview.arrows.filter { lanes.contains($0.source) && lanes.contains($0.target) }
@@ -77,7 +78,7 @@ struct GistStrip {
     let rest = overview.arrows.filter { isTicked && !drawn.contains($0.message) && lanes.contains($0.target) }
     terms = Self.terms(of: plain.story, lanes: lanes.count, isEnlarged: !zooms.isEmpty)
     let heard = RoundTicks(among: rest, in: overview, terms: terms)
-    let rounds = zooms.isEmpty && !isOfRoles || !losses.isEmpty ? nil : heard.lines(on: lanes, of: overview)
+    let rounds = zooms.isEmpty && !hasOnlyRounds || !losses.isEmpty ? nil : heard.lines(on: lanes, of: overview)
     // In a row of crosses, and beside the other lines of its round, one that dies at the very end of a wall would be missed.
     let crossed = Set(key.filter { $0.fate == .lost(.partition) && $0.messageClass == .append }.map(\.source))
     let stopped = rounds == nil ? [] : Self.firstAtWalls(between, on: lanes, overview.time, passing: [])

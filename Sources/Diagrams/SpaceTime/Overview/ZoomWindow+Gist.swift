@@ -154,7 +154,7 @@ extension ZoomWindow {
         let score =
           weight + shown - 4 * idle - 12 * excess - costsOfTears[tears] * (story.isAboutTakeover && tears > 1 ? 3 : 1)
         if weight > 0, hasMessagesSinceTear, !winsSecond(index + 1, in: steps, victories),
-          shown > (story.keepsEnds || story.isGistOfThree ? 1 : overwriting == nil ? 3 : 2),
+          shown >= leastLines(in: story, overwrites: overwriting != nil),
           score > best?.score ?? 0
         {
           best = (score, passage)
@@ -187,6 +187,11 @@ extension ZoomWindow {
     passage.spared = muddled
     if story.hasFlappingLinks { passage = passage.untilFirstTakeover(in: story) }
     return passage.withoutLosers(in: story).withoutUnanswered(in: story)
+  }
+
+  /// Fewer that arrive are not worth an enlargement. The line that overwrites an entry gets its answer besides.
+  private static func leastLines(in story: DrawnRun, overwrites: Bool) -> Int {
+    story.keepsEnds ? 2 : (story.isGistOfThree ? 2 : 4) - (overwrites ? 1 : 0)
   }
 
   /// What a passage cannot do without, though it may be of other exchanges: the message that overwrites the entry of the headline,
