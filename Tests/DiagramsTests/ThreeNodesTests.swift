@@ -15,7 +15,7 @@ struct ThreeNodesTests: SpaceTimeCases {
   }
 
   @Test(arguments: systems)
-  func `the crash of a leader is one column that begins with it`(system: String) throws {
+  func `the crash of a leader is one column, without the first election`(system: String) throws {
     let events = ["at: 500ms, propose: x=1, to: leader", "at: 900ms, crash: leader", "at: 1700ms, restart: stopped"]
     for (seed, run) in try runs(of: system, events).enumerated() {
       let scene = try scene(run)

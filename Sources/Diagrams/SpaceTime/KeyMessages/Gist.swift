@@ -3,7 +3,7 @@ import Facts
 import Telling
 import Timelines
 
-/// The messages that decide a run of many nodes.
+/// The messages that decide a run of many nodes, or a long one of three.
 ///
 /// Among four nodes and more, most messages change nothing: answers beyond the majority, requests to those who have voted for a rival,
 /// a leader's routine. Drawn, they hide the few that do. What stays is
@@ -16,6 +16,8 @@ import Timelines
 ///   an earlier leader only where that falls right after it, or nothing else stays;
 /// - the votes and acceptances that are lost while they are still needed, and all votes that die at a cut;
 /// - what a round of a transaction fails to bring to a participant, and the votes for want of which its manager aborts;
+/// - the news of the first decision on a single value that dies at a cut;
+/// - among three nodes, what an election sends to a node that is down, and the answers to the first round of its winner;
 /// - the answers that grant the lease which the headline is about;
 /// - one round of a leader that leads on without a node that has crashed, with the answers of a majority at least, and that node's first exchange when it is back;
 /// - whatever set one of these off.

@@ -32,7 +32,7 @@ struct GistStrip {
       sparesRoutine && arrow.isRoutine && plain.story.isSampleOfRounds(arrow) && !plain.story.endsLead(arrow)
         && !plain.story.endsCandidacy(arrow) && !reunion.contains(arrow)
     }
-    // Of what a wall stops, a strip about incidents has only the lines from the lanes beside it.
+    // Upright among incidents, neither empty rounds nor what a wall stops say how lanes are best arranged.
     let isOfRoles = isSteep && plain.story.showsIncidents
     func guides(_ arrow: Arrow) -> Bool {
       !isSpared(arrow) && !(sparesRoutine && arrow.isLost)

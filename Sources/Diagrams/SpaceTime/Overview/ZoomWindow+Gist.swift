@@ -255,6 +255,7 @@ extension ZoomWindow {
   }
 
   /// The exchanges, and between them the instants at which nodes go down, come back, are asked or begin to look for a leader, at which cuts begin and end, and of notes; by start.
+  /// Among a few incidents, without a heal that is far from all others.
   private static func steps(of gist: Gist, in story: DrawnRun) -> [Gist.Exchange] {
     let stretches = story.facts.faults
     let instants =
@@ -269,7 +270,7 @@ extension ZoomWindow {
       story.caption.isAboutIncidents ? seen.compactMap(story.withoutHarmlessLosses).map(story.withoutWelcome) : seen
     let all = (others + exchanges).enumerated()
       .sorted { ($0.element.from, $0.offset) < ($1.element.from, $1.offset) }.map(\.element)
-    // Far from all else, the end of a cut lies within a tear, and needs no second one.
+    // Such a one lies within a tear, and needs no second one.
     let reach = Elapsed(microseconds: Int64(Double(story.typicalLatency.microseconds) * tearingLatencies))
     return all.filter { step in
       !step.arrows.isEmpty || !story.showsIncidents || !story.facts.cuts.contains { $0.stretch.to == step.from }
