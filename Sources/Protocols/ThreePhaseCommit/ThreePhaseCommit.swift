@@ -118,6 +118,9 @@ struct ThreePhaseCommit: Deciding {
       turn.recordTimerFired("answer timeout")
       guard round == .votes else { return conclude(&turn) }
       recordRound("aborts at a timeout", &turn)
+      let missing = nodeCount - answered.count
+      let votes = missing == 1 ? "one vote has" : "\(missing) votes have"
+      turn.recordMilestone("misses-votes", "aborts: \(votes) not come in time")
       announce(.aborted, &turn)
     case .coordinator:
       turn.recordTimerFired("coordinator timeout")

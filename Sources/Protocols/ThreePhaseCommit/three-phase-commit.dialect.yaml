@@ -8,6 +8,7 @@ capabilities: {election: false, log: false}
 strip: none
 milestones:
   terminates: {tells: headline, marked: false}
+  misses-votes: {tells: headline, marked: false}
   third-phase: {tells: calm, marked: false}
   takes-over: takes over
   hurries: {marked: false}
@@ -53,6 +54,7 @@ principles:
   steps:
     takes-over: Each node waits longer than the one before it, to give that one the first try.
     terminates: If all who answer are uncertain, it aborts; if one is precommitted, nobody has voted no.
+    misses-votes: A commit takes a yes from everyone; a refusal or a missing vote means abort.
     third-phase: So nobody commits while a node that runs is still uncertain.
   counts:
     "yes": The round that now begins is the one that two-phase commit lacks.

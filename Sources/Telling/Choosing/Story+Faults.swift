@@ -117,7 +117,7 @@ extension Story {
       let isLesson = index == 0 && isBorneAlone(outage)
       let sentence =
         onlyLapse(begunBy: outage).map { TakesMajority(fault: falls, lapse: $0) }
-        ?? (isLesson ? withUnharmedLeader(falls, during: outage.stretch) : falls)
+        ?? (isLesson ? outage.stretch : quietStart(of: outage)).map { withUnharmedLeader(falls, during: $0) } ?? falls
       drafts.append(
         Draft(sentence, at: outage.stretch.from, node: outage.node, isWorst ? Weight.outage(0, ofLeader: true) : weight)
       )
@@ -133,6 +133,16 @@ extension Story {
       drafts.append(Draft(MoreOutages(outages: rest), at: rest[0].stretch.from, Weight.moreFaults))
     }
     return drafts
+  }
+
+  /// Among many nodes and a few incidents, the time from the crash of a follower to the next fault or heal: that it crashes, its lane says too.
+  private func quietStart(of outage: Outage) -> Stretch? {
+    guard needsExplaining, isAboutIncidents, !facts.isImported, outage.isDown, outage.ledTerm == nil,
+      !outage.isFromStart, words.dialect.capabilities.hasVotes, facts.faults.count > 1,
+      facts.faults.count(where: { $0.from == outage.stretch.from }) == 1
+    else { return nil }
+    let edges = facts.faults.flatMap { [$0.from, $0.to] }.filter { $0 > outage.stretch.from }
+    return edges.min().map { Stretch(from: outage.stretch.from, to: $0) }
   }
 
   /// What a node holds itself to lead that is paused since before what is told.

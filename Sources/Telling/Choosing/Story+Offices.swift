@@ -27,6 +27,12 @@ extension Story {
       {
         return LeaderFalls(fall: fall)
       }
+      // One that gives up for want of a quorum has been of no use since the fault.
+      if isAboutIncidents, let weakness = facts.anyWeakness,
+        weakness.stretches.contains(where: { $0.isOpen && $0.from < gap.from && !gap.isStartUp })
+      {
+        return FaultsWeakenLeaders(outages: facts.outages, cuts: facts.cuts, weakness: weakness)
+      }
       return OfficeEmpty(vacancy: Vacancy(gap), messages: facts.shown == nil && gap.isStartUp ? facts.messages : nil)
     }
     let leads = episodes.sharedLeads

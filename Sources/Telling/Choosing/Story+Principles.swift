@@ -44,6 +44,13 @@ extension Story {
     if let answer = remark as? Answers, answer.request.succeeded {
       return .moment(facts.isRead(answer.request) ? .read : .write)
     }
+    // A leader that could commit no more is missed already.
+    if let outage = (remark as? GoesDown)?.outage, outage.ledTerm != nil,
+      facts.cuts.contains(where: { $0.stretch.from < outage.stretch.from && $0.stretch.holds(at: outage.stretch.from) }),
+      facts.reach(of: outage.node, at: outage.stretch.from - .microseconds(1)).count < facts.commitQuorum
+    {
+      return nil
+    }
     return remark.moment.map(Occasion.moment)
   }
 }

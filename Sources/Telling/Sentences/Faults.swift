@@ -44,12 +44,12 @@ struct NetworkCut: Remark {
     lapse == nil ? "" : " No node reaches a \(words.majority) now."
   }
 
-  /// Of two sides that have all nodes and too long names for a list: a picture may have no wall to tell who is where.
+  /// Of two sides that have all nodes, and too many or too long names for a list: a picture may have no wall to tell who is where.
   private func smallerSide(_ words: Wording) -> [NodeID]? {
     guard isOfAll, cut.sides.count == 2, !words.leavesOutNodes(cut.sides), !cut.sides.contains(where: words.isNamed),
       let few = cut.sides.min(by: { $0.count < $1.count })?.sorted(), few.count <= 4
     else { return nil }
-    return (25...80).contains(words.members(few).count) ? few : nil
+    return ((words.isOfLogs || cut.oneWay ? 25 : 0)...80).contains(words.members(few).count) ? few : nil
   }
 
   /// "A and C are parted from four others"; three sides and more in braces.
@@ -251,7 +251,7 @@ struct ComesBack: Remark {
   }
 }
 
-/// "B, C and D are back after 4 s", "B and C wake after 200 to 300 ms."
+/// "B, C and D are back after 4 s", "B and C wake after 200 ms and 300 ms", "B, C and D wake after 200 to 300 ms."
 struct ComeBackTogether: Remark {
   /// Two at least; all pauses or none.
   let outages: [Outage]
@@ -261,10 +261,9 @@ struct ComeBackTogether: Remark {
     let verb = outages[0].kind == .pause ? "wake" : areLogged ? "are back" : "are heard again"
     let (stretches, lengths) = (outages.map(\.stretch), outages.map(\.stretch.length).sorted())
     let areExact = !words.isOfLogs && !stretches.contains(where: \.isEarlier) && lengths[0] > .zero
-    let length =
-      Set(stretches).count == 1
-      ? " \(words.time(after: stretches[0]))"
-      : areExact ? " after \(Wording.span(lengths[0]...lengths[lengths.count - 1]))" : ""
+    let isPair = lengths.count == 2 && lengths[0].description != lengths[1].description
+    let span = isPair ? "\(lengths[0]) and \(lengths[1])" : Wording.span(lengths[0]...lengths[lengths.count - 1])
+    let length = Set(stretches).count == 1 ? " \(words.time(after: stretches[0]))" : areExact ? " after \(span)" : ""
     // Names come in the order of the lengths that are told.
     let nodes = outages.sorted {
       areExact ? ($0.stretch.length, $0.node) < ($1.stretch.length, $1.node) : $0.node < $1.node

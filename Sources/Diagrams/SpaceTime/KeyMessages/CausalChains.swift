@@ -109,7 +109,7 @@ struct CausalChains {
 
   private func links(to step: NodeStep) -> [Arrow] {
     let earliest = step.at - story.typicalLatency * Self.reach
-    var open = causality.cause(of: step).map(counted) ?? awaited(by: step)
+    var open = (causality.cause(of: step).map(counted) ?? awaited(by: step)) + overtakers(at: step)
     // Where coins are tossed one round is like the other, and one stands for all.
     let term = story.coins == nil ? nil : open.first?.term
     var chain: Set<Arrow> = []
@@ -122,6 +122,14 @@ struct CausalChains {
       }
     }
     return Array(chain)
+  }
+
+  /// Of a commit that a message of an earlier phase sets off: the acknowledgements that have come before that.
+  private func overtakers(at step: NodeStep) -> [Arrow] {
+    guard let cause = causality.cause(of: step), cause.messageClass == .ask,
+      story.facts.commitments.contains(where: { $0.node == step.node && $0.at == step.at })
+    else { return [] }
+    return heard(before: step).last { $0.messageClass == .ok && $0.term == cause.term }.map(counted) ?? []
   }
 
   /// Where it is one of those that all tell all, the steps in which they do; else none.
@@ -258,6 +266,7 @@ struct CausalChains {
         Array(nearestFirst(step).prefix(1)), knotsEach: cause == nil ? 3 : 0, upTo: (cause == nil ? 2 : 1) * Self.crowd)
     }
     complete(&choice)
+    choice.offer(choice.firstAtWall(on: lanes, in: story), knotsEach: 3)
     if story.keepsEnds { goOn(&choice, to: changes) }
     choice.left.formUnion(choice.kept.filter(isSurplus))
     return choice.kept.count < 3 || choice.left.isEmpty ? nil : arrows.filter { !choice.left.contains($0) }
@@ -402,6 +411,18 @@ private struct Choice {
   }
 
   func hasLine(from step: NodeStep) -> Bool { kept.contains { $0.departure == step } }
+
+  /// Where no line dies at a cut: the first that does between two neighbours, of a broadcast that is drawn if there is one. A wall would else seem to stop nothing.
+  func firstAtWall(on lanes: [NodeID], in story: DrawnRun) -> [Arrow] {
+    guard !kept.contains(where: { $0.fate == .lost(.partition) }) else { return [] }
+    func rank(_ arrow: Arrow) -> (Int, Instant, Int) {
+      (hasLine(from: arrow.departure) ? 0 : 1, arrow.start, arrow.message)
+    }
+    let stopped = left.filter {
+      $0.fate == .lost(.partition) && abs(lanes.way(of: $0)) == 1 && !story.isStoppedWithoutWall($0, among: lanes)
+    }
+    return [stopped.min { rank($0) < rank($1) }].compactMap(\.self)
+  }
 }
 
 extension DrawnRun {

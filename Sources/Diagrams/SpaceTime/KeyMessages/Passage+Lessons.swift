@@ -114,18 +114,25 @@ extension Passage {
     return Passage(window: ZoomWindow(from: start, to: end), arrows: arrows)
   }
 
-  /// The word of a manager that a cut keeps from participants, and the first exchange from which one of them has it all the same.
-  static func decisionAtCut(of gist: Gist, in story: DrawnRun) -> Passage? {
-    guard story.hasTwoPhases, let manager = story.facts.transaction?.manager,
+  /// What a cut does to a transaction: the first phase, if it stops a part of that; the word of the manager; and the first exchange from
+  /// which a prepared node that has missed the word has it all the same. Nil where the cut stops nothing of either phase.
+  static func transactionAtCut(of gist: Gist, in story: DrawnRun) -> Passage? {
+    guard story.hasTwoPhases, let transaction = story.facts.transaction, case let manager = transaction.manager,
       let decided = story.facts.decided.first(where: { $0.node == manager })?.at
     else { return nil }
+    let voting = gist.arrows.filter { arrow in
+      arrow.start < decided && arrow.start >= story.from
+        && (arrow.source == manager || arrow.target == manager && arrow.messageClass == .yes)
+    }
+    let phase = voting.contains { $0.fate == .lost(.partition) } ? voting : []
     let word = gist.arrows.filter { $0.departure == NodeStep(node: manager, at: decided) }
     let unreached = word.filter { $0.fate == .lost(.partition) }.map(\.target)
-    guard let told = word.map(\.end).max(), !unreached.isEmpty else { return nil }
-    let news = gist.arrows.filter { unreached.contains($0.target) && $0.fate == .received && story.bringsAbout($0) }
+    guard !word.isEmpty, !(unreached.isEmpty && phase.isEmpty) else { return nil }
+    let waiting = transaction.prepared.map(\.node).filter(unreached.contains)
+    let news = gist.arrows.filter { waiting.contains($0.target) && $0.fate == .received && story.bringsAbout($0) }
     let late = news.min { $0.end < $1.end }.map { [Causality(story).cause(of: $0), $0].compactMap(\.self) } ?? []
-    let arrows = word + late.filter { $0.start > decided }
+    let arrows = (phase + word + late.filter { $0.start > decided }).inOrderOfSending
     return Passage(
-      window: ZoomWindow(from: decided, to: arrows.map(\.end).reduce(told, max)), arrows: arrows.inOrderOfSending)
+      window: ZoomWindow(from: arrows[0].start, to: arrows.map(\.end).reduce(decided, max)), arrows: arrows)
   }
 }

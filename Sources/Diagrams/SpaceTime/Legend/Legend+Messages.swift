@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Telling
@@ -72,6 +73,17 @@ extension Legend {
     else { return [] }
     let words = "\(first.arrow.short): \(first.arrow.detail)"
     return [messageEntry(words, panel.pen(for: first, canvas.theme), hasHead: first.reachesTarget, canvas.theme)]
+  }
+
+  /// "no-op: an entry without a command", where key messages are labelled with that and no client has asked for it.
+  static func fillerEntries(_ panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
+    guard let story = panels.first?.story, story.showsGist, case let filler = story.dialect.capabilities.filler,
+      !filler.isEmpty
+    else { return [] }
+    let isWritten = canvas.items.contains { item in
+      if case .text(let text) = item.shape, item.tag.kind == .label { text.string.contains(filler) } else { false }
+    }
+    return isWritten ? [.note("\(filler): a new \(story.dialect.word(.leader))’s empty entry")] : []
   }
 
   /// "heartbeat, AppendEntries": what the messages are called, the most frequent first.

@@ -133,6 +133,7 @@ enum Legend {
     entries += messageEntries(
       panels, labelled: labelled.union(panels.flatMap(\.explainedRefusals).map(\.message)), theme)
     entries += quorumEntries(panels, on: canvas) + reasonEntries(panels, on: canvas)
+    entries += fillerEntries(panels, on: canvas)
     let marks = panels.flatMap(\.marks)
     let echoes = Set(
       panels.filter(\.style.hasClients).flatMap { panel in

@@ -23,7 +23,7 @@ struct EnlargedGist {
       self = lesson
       return
     }
-    let commit = Passage.blockade(of: gist, in: plain.story) ?? Passage.decisionAtCut(of: gist, in: plain.story)
+    let commit = Passage.blockade(of: gist, in: plain.story) ?? Passage.transactionAtCut(of: gist, in: plain.story)
     guard let weightiest = (commit ?? ZoomWindow.passage(of: gist, in: plain))?.withCauseOfDecision(in: plain.story),
       let enlarged = Self(aroundCut: weightiest, in: plain) ?? Self(weightiest, of: gist, in: plain)
     else { return nil }

@@ -19,8 +19,7 @@ extension Overview {
     // Only a wide one has room to say who is left out.
     let maySpareLanes = options.nodes.isEmpty && options.width - time.start > ZoomPanel.widestCaption
     var chosen = chains.untangling(whole, on: order) ?? (order.count > 4 ? chains.withoutBystanding(whole) : nil)
-    let ends = (chosen ?? part.arrows).flatMap { [$0.source, $0.target] }
-    let needed = part.lanes(among: order, with: Set(ends + part.told.compactMap(\.node)))
+    let needed = lanes(neededFor: chosen ?? part.arrows, in: part)
     var lanes = maySpareLanes && needed.count > 1 && needed.count + 1 < order.count ? needed : order
     if maySpareLanes, chosen != nil, let cast = chains.cast(among: lanes) {
       let among = whole.filter { cast.contains($0.source) && cast.contains($0.target) }
@@ -28,12 +27,23 @@ extension Overview {
     }
     var narrowed = story.narrowed(to: lanes)
     narrowed.showsChains = chosen != nil
-    guard let chosen else {
+    guard let chosen = chosen?.filter({ lanes.contains($0.target) }) else {
       return ZoomPanel(window, of: narrowed, order: lanes, start: time.start, width: options.width)
     }
     return ZoomPanel(
       window.withoutSilentEnds(in: narrowed.with(only: chosen)), of: narrowed, only: chosen, order: lanes,
       start: time.start, width: options.width)?.seen(by: chains)
+  }
+
+  /// Those with a ribbon, a sign, a remark or an end of one of `arrows`. Of those for which a broadcast that dies at a cut was meant, one is enough.
+  private func lanes(neededFor arrows: [Arrow], in part: DrawnRun) -> [NodeID] {
+    let stopped = arrows.filter { $0.fate == .lost(.partition) }
+    let ends = arrows.map(\.source) + arrows.filter { $0.fate != .lost(.partition) }.map(\.target)
+    let busy = part.lanes(among: order, with: Set(ends + part.told.compactMap(\.node)))
+    let behind = Dictionary(grouping: stopped, by: \.departure).values.compactMap { fan in
+      fan.contains { busy.contains($0.target) } ? nil : fan.min { abs(order.way(of: $0)) < abs(order.way(of: $1)) }?.target
+    }
+    return order.filter { busy.contains($0) || behind.contains($0) }
   }
 
   /// Of a real cluster: its longest standstill, where several elections crowd in that; or else the election

@@ -10,7 +10,7 @@ extension Overview {
   /// Of routine before the first fault and after the last, at least; in pixels.
   private static let margin = 40.0
   /// By how much the scale has to grow, for the ends of a strip to be left out; it may shrink where that saves tears.
-  private static let leastGain = (alone: 1.2, forFewerTears: 0.45, forMoreTears: 2.5)
+  private static let leastGain = (alone: 1.2, forFewerTears: 0.45, forManyTears: 0.25, forMoreTears: 2.5)
   /// So many rounds of a leader show its rhythm, before the first incident of a strip and after the last.
   private static let leastRounds: Int64 = 3
 
@@ -55,7 +55,7 @@ extension Overview {
     let gain = framed.time.scale / time.scale
     let saved = time.folds.count - framed.time.folds.count
     let least =
-      saved > 0 ? Self.leastGain.forFewerTears : saved == 0 ? Self.leastGain.alone : Self.leastGain.forMoreTears
+      saved > 2 ? Self.leastGain.forManyTears : saved > 0 ? Self.leastGain.forFewerTears : saved == 0 ? Self.leastGain.alone : Self.leastGain.forMoreTears
     // In a short run of three nodes, the first election is worth its room.
     return gain >= least && (saved > 0 || order.count > 3 || story.isLongAmongThree) ? framed : nil
   }

@@ -10,12 +10,13 @@ struct PassageForm {
   private let bystanders: Bystanders?
   @Boxed private var whole: DrawnRun
 
-  /// Nil where the network is cut, or where a remark, an outage, a client, an election or a loss by chance lies outside the enlargement,
-  /// but for an aftermath; or a client in a tear; or where nobody can write to the end, long after it.
+  /// Nil where a cut does more than abort a transaction, or where a remark, an outage, a client, an election or a loss by chance lies outside the enlargement,
+  /// but for an aftermath or the end of such a cut; or a client in a tear; or where nobody can write to the end, long after it.
   init?(_ zoom: ZoomPanel, under overview: Overview, in whole: DrawnRun) {
     let (facts, shown) = (whole.facts, zoom.shown.from...zoom.shown.to)
     let changes = (facts.elections.map(\.start) + facts.leaderships.map(\.stretch.from)).filter(overview.story.contains)
-    let told = overview.callouts.filter { !$0.isAftermath }
+    let heals = facts.cuts.map(\.stretch.to).filter { $0 > shown.upperBound }
+    let told = overview.callouts.filter { !$0.isAftermath && !heals.contains($0.at) }
     let sequels =
       facts.outages.filter { !$0.stretch.isOpen }.map(\.stretch.to) + facts.requests.flatMap(\.attempts).map(\.at)
     // What follows when all that the headline says has happened need not be seen.
@@ -24,7 +25,7 @@ struct PassageForm {
       told.map(\.at) + changes + facts.outages.map(\.stretch.from) + facts.notes.map(\.at)
       + facts.unwritable.filter(\.isOpen).map { $0.to - whole.typicalLatency * 4 }
       + sequels.filter { !isOver || $0 <= shown.upperBound }
-    guard !whole.keepsEnds, facts.cuts.isEmpty, instants.allSatisfy(shown.contains),
+    guard !whole.keepsEnds, facts.cuts.isEmpty || whole.isAbortedByCut(during: shown), instants.allSatisfy(shown.contains),
       !facts.requests.flatMap(\.attempts).contains(where: { shown.contains($0.at) && zoom.frame.time.isFolded($0.at) }),
       whole.arrows.allSatisfy({ !$0.isLost || $0.isDoomed || zoom.arrows.contains($0) }),
       let limited = overview.limited(to: zoom.part, on: zoom.frame.time)
@@ -45,7 +46,8 @@ struct PassageForm {
 
   func scene(_ canvas: Canvas) -> Scene {
     var canvas = canvas
-    let (top, rows) = overview.drawHead(reading: SpaceTimeFigure.gistReading, on: &canvas)
+    let isComplete = zoom.arrows.count == whole.arrows.count
+    let (top, rows) = overview.drawHead(reading: isComplete ? "" : SpaceTimeFigure.gistReading, on: &canvas)
     var style = overview.style(ribbon: Metrics.rightZoomRibbon, labels: .all, hasBars: false, below: top)
     (style.isOverview, style.terms) = (false, zoom.terms)
     style.setsOffCrashes = whole.hasCrossesLikeCrashes(among: zoom.arrows)
@@ -62,5 +64,17 @@ struct PassageForm {
     return SpaceTimeFigure.finish(
       canvas, zoom.part, overview.options, height: height, account: zoom.part.account(of: [panel], with: zoom.arrows),
       panels: [panel], of: whole)
+  }
+}
+
+extension DrawnRun {
+  /// Whether its only cut begins in that time, and its transaction is aborted then with no prepared node left waiting: how long one waits,
+  /// only an overview shows to scale.
+  fileprivate func isAbortedByCut(during time: ClosedRange<Instant>) -> Bool {
+    guard hasTwoPhases, isAborted, let transaction = facts.transaction, facts.cuts.count == 1,
+      time.contains(facts.cuts[0].stretch.from), let decision = facts.decided.first?.at
+    else { return false }
+    let soon = decision + typicalLatency * 3
+    return transaction.prepared.allSatisfy { (transaction.ends[Int($0.node.index)] ?? .never) <= soon }
   }
 }

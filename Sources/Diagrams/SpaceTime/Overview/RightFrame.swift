@@ -149,7 +149,8 @@ struct RightFrame {
         index > 0 && story.showsGist && story.isAsked(order[index - 1]) && story.comesToLead(order[index - 1])
       if index > 0 {
         let room = isAsked ? Self.roomForClients * (hasWall ? 2.5 : 1) : hasWords ? Self.roomForClients : 0
-        y += max(distance(after: index - 1, hasWall: hasWall), room)
+        let isTitled = bars.isEmpty && title(of: order[index - 1]) != nil
+        y += max(distance(after: index - 1, hasWall: hasWall), room, isTitled ? Self.roomForTitle : 0)
       }
       positions.append(y)
     }
@@ -158,6 +159,13 @@ struct RightFrame {
 
   /// Between a lane and the one above it, for the arrows of clients.
   private static let roomForClients = 42.0
+  /// Below a lane with a word under its name: in less, that word would seem to belong to the next name.
+  private static let roomForTitle = 42.0
+
+  /// Nil too where lanes stand too close for any.
+  private func title(of node: NodeID) -> LaneTitle? {
+    LaneTitle(of: node, in: story).flatMap { gap >= ($0.isWarning ? 24 : 30) ? $0 : nil }
+  }
 
   // MARK: Drawing
 
@@ -256,7 +264,7 @@ struct RightFrame {
       canvas.text(
         shown[index], size: size, weight: .semibold, color: canvas.theme.ink,
         at: Point(time.start - Metrics.rightNameGap, y + size * 0.36), anchor: .end, Tag(.laneName, node: name))
-      let title = LaneTitle(of: node, in: story).flatMap { gap >= ($0.isWarning ? 24 : 30) ? $0 : nil }
+      let title = title(of: node)
       if let title {
         // A long word reaches nearer to the plot than the name does.
         let isShort = canvas.width(title.word, size: Metrics.smallSize) < Metrics.rightPlotStart / 2

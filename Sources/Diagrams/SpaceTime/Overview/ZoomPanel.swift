@@ -61,7 +61,9 @@ struct ZoomPanel {
     let late =
       story.sparesCrowds && chosen == nil
       ? shown.filter { $0.isAnswer && $0.fate == .received && $0.landing > window.to && !surplus.contains($0) } : []
-    let walled = story.sparesCrowds && chosen == nil ? Self.broomsAtWalls(among: shown, on: order, in: story) : []
+    let (aimed, laneless) = (shown.filter { order.contains($0.target) }, shown.filter { !order.contains($0.target) })
+    let walled =
+      laneless + (story.sparesCrowds && chosen == nil ? Self.broomsAtWalls(among: aimed, on: order, in: story) : [])
     arrows = shown.filter { !surplus.contains($0) && !late.contains($0) && !walled.contains($0) }
     omitted =
       undrawn.isEmpty

@@ -10,7 +10,14 @@ extension ZoomWindow {
     guard CausalChains.apply(to: story) else { return nil }
     // Where coins are tossed one round is like the other, and the last one and a half stand for all.
     let longest = story.typicalLatency * (story.coins == nil ? CausalChains.reach : 3)
-    let tales = story.told.filter { !story.isBesidePoint($0) }.compactMap { tale(of: $0, in: story, reach: longest) }
+    let all = story.told.filter { !story.isBesidePoint($0) }.compactMap { tale(of: $0, in: story, reach: longest) }
+    // What only runs into a wall is seen well enough in the overview, and one more try of a client in any case.
+    let heard = all.filter { !$0.diesAtCut }
+    let retries = story.facts.requests.flatMap { $0.attempts.dropFirst() }.map(\.at)
+    let tales = heard.contains { $0.arrows.count > 2 } ? heard : all.filter { !$0.diesAtCut || !retries.contains($0.at) }
+    let focus = story.caption.focus.flatMap { focus in
+      tales.count < all.count && all.contains { $0.at == focus && $0.diesAtCut } ? nil : focus
+    }
     // What all tell all under a new leader would bury how that has come to lead.
     let takeovers = tales.contains(where: \.isOfRounds) ? story.facts.leaderships.dropFirst().map(\.stretch.from) : []
     var best: (score: Int, window: ZoomWindow)?
@@ -28,7 +35,7 @@ extension ZoomWindow {
       }
     }
     guard let window = best?.window.withAir(in: story, isTight: story.coins != nil),
-      story.caption.focus.map(window.contains) != false
+      focus.map(window.contains) != false
     else {
       return nil
     }
@@ -57,6 +64,9 @@ extension ZoomWindow {
     let weight: Int
     /// Whether all tell all in it.
     let isOfRounds: Bool
+
+    /// Whether a cut stops most of it.
+    var diesAtCut: Bool { 2 * arrows.count { $0.fate == .lost(.partition) } > arrows.count }
   }
 
   /// Nil where it has no messages.

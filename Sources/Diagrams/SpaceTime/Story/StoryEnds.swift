@@ -42,8 +42,12 @@ struct StoryEnds {
       let lists = all.indices.reversed().map { last in
         all[...last].joined(separator: ", ") + (last == all.count - 1 ? "" : ", and more")
       }
+      // "E is back" would seem to be so all that time.
+      let later = whole.caption.callouts.filter { $0.at > story.to }
+      let dated = all.count == 1 && later.count == 1 ? ["\(all[0]) at \(Wording(whole.facts).instant(later[0].at, inMilliseconds: true))"] : []
       after =
-        lists.map { "\(length): \($0)" } + ["\(counted) in \(length)", length]
+        (dated + lists.prefix(1)).map { "\(length), not drawn: \($0)" } + lists.map { "\(length): \($0)" }
+        + ["\(counted) in \(length)", length]
     }
   }
 
@@ -58,7 +62,7 @@ struct StoryEnds {
       : isFirst ? "a command is" : "another command is"
     let told = whole.caption.callouts.filter { $0.at > end }.map { callout in
       var strong = callout.text.spans.filter(\.isStrong).map(\.text).joined()
-      if ["All ", "Every ", "Both "].contains(where: strong.hasPrefix) {
+      if ["All ", "Every ", "Both ", "The "].contains(where: strong.hasPrefix) {
         strong = strong.prefix(1).lowercased() + strong.dropFirst()
       }
       let isCommit = whole.facts.commitments.contains { $0.at == callout.at }
