@@ -17,6 +17,7 @@ extension Story {
     guard let decision = facts.decided.first else {
       // Before a part that is told, it may have been decided already.
       if !run.isWhole, facts.begin > .zero { return nil }
+      if let lesson = ballotsUnderFault(ballots, decision: nil), lesson.title(in: words) != nil { return lesson }
       return BallotsDecide(
         ballots: ballots, isDuel: episodes.isDuel(ballots), decision: nil, adversary: facts.adversary,
         chosen: facts.chosen)
@@ -36,6 +37,7 @@ extension Story {
       let lesson = DecidesAnotherValue(decision: decision, proposal: proposal)
       if isOfShown(lesson), lesson.title(in: words) != nil { return lesson }
     }
+    if let lesson = ballotsUnderFault(begun, decision: decision), lesson.title(in: words) != nil { return lesson }
     var lesson = BallotsDecide(
       ballots: begun, isDuel: episodes.isDuel(ballots), decision: decision, adversary: facts.adversary)
     lesson.isFollowed = facts.elections.contains { $0.start > decision.at }
@@ -75,11 +77,13 @@ extension Story {
           Draft(RefuseBallot(refusal: refusal), at: refusal.at, node: refusal.proposer, Weight.refusesBallot))
       }
     } else {
-      drafts = ballots.prefix(3).map(remark(onPreparing:))
-      if ballots.count > 3 {
+      // The third ballot of one node is like its second.
+      let (proposer, told) = (onlyProposer, onlyProposer != nil && ballots.count > 3 ? 2 : 3)
+      drafts = ballots.prefix(told).map(remark(onPreparing:))
+      if ballots.count > told {
         let more = MoreBallots(
-          ballots: Array(ballots.dropFirst(3)), areFollowed: facts.elections.last?.term != ballots.last?.term)
-        drafts.append(Draft(more, at: ballots[3].start, Weight.moreBallots))
+          ballots: Array(ballots.dropFirst(told)), areFollowed: facts.elections.last?.term != ballots.last?.term)
+        drafts.append(Draft(more, at: ballots[told].start, node: proposer, Weight.moreBallots))
       }
     }
     let deciding = decision.flatMap { decision in ballots.first { $0.term == decision.term } }

@@ -41,7 +41,8 @@ extension Story {
       // Proposers come and go; only where one leads is it news that nobody does.
       let expectsLeader = facts.dialect.strip.map { [.leader, .writer].contains($0.asks) } ?? false
       let isLeaderless = episodes.leader(at: at) == nil && episodes.isLeaderless(at: at) && expectsLeader
-      let remark = NetworkCut(cut: cut, place: place, isLeaderless: isLeaderless, isOfAll: facts.shown == nil)
+      var remark = NetworkCut(cut: cut, place: place, isLeaderless: isLeaderless, isOfAll: facts.shown == nil)
+      remark.predicament = predicament(at: cut)
       return Draft(remark, at: at, weight)
     }
     return Draft(

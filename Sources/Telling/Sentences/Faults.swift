@@ -13,6 +13,8 @@ struct NetworkCut: Remark {
   var isOfAll = true
   /// The time without any majority that begins with it.
   var lapse: Standstill?
+  /// Of the only node that proposes.
+  var predicament: Predicament?
 
   func told(in words: Wording) -> Prose {
     let targets = cut.sides.dropFirst().flatMap { $0 }
@@ -41,7 +43,7 @@ struct NetworkCut: Remark {
   }
 
   private func consequence(_ words: Wording) -> String {
-    lapse == nil ? "" : " No node reaches a \(words.majority) now."
+    lapse == nil ? predicament.map { " " + $0.told(in: words) } ?? "" : " No node reaches a \(words.majority) now."
   }
 
   /// Of two sides that have all nodes, and too many or too long names for a list: a picture may have no wall to tell who is where.

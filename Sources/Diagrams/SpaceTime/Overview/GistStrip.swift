@@ -175,10 +175,12 @@ struct GistStrip {
     }
   }
 
-  /// The rounds of a leader without a majority that have one lane between them and the wall: that they die there is why another is elected.
+  /// The rounds of a leader without a majority, or the requests of a proposer, that have one lane between them and the wall: that they die
+  /// there is why another is elected, or nothing is decided.
   private static func roundsInVain(among arrows: [Arrow], on lanes: [NodeID], _ story: DrawnRun) -> Set<Int> {
-    story.hasFlappingLinks
-      ? [] : Set(arrows.filter { story.isInVain($0) && abs(lanes.way(of: $0)) == 2 }.map(\.message))
+    let isLone = story.dialect.capabilities.has(.decree) && !story.isDuel
+    let futile = arrows.filter { story.isInVain($0) || isLone && $0.messageClass == .ask }
+    return story.hasFlappingLinks ? [] : Set(futile.filter { abs(lanes.way(of: $0)) == 2 }.map(\.message))
   }
 
   /// Where more than a dozen are lost by chance, or more than five in a gist, those of which no remark tells. Beside incidents,

@@ -51,9 +51,10 @@ struct PlainStrip {
         ?? (long == nil ? busiest.flatMap(overview.enlargement) : overview.enlargementOfLongChain)
     }
     var zoomed = enlargement(under: overview)
-    // The order of all nodes may be their rank, and is not given up for the lines between a few.
+    // The order of all nodes may be their rank, and is not given up for the lines between a few, unless a cut has changed it anyway.
     if let first = zoomed, first.part.showsChains,
       !plain.story.facts.hasRoles || first.frame.order.count + 3 > overview.order.count
+        || first.arrows.contains(where: { $0.fate == .lost(.partition) })
     {
       overview = overview.loosening(first.arrows)
       zoomed = enlargement(under: overview)

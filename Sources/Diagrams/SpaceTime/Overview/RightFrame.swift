@@ -68,15 +68,18 @@ struct RightFrame {
     time = TimeMap(plan, start: start, length: length, largestShare: 0.2)
   }
 
-  /// Either end of a cut, or a client that is turned away, far from all else, would be a sliver between two tears. It goes into one tear,
+  /// Either end of a cut, a client that is turned away, or a proposer that gives up, far from all else, would be a sliver between two tears. It goes into one tear,
   /// whose words tell of the cut; the overview shows both. The request whose answer the headline is about stays.
   private static func withoutSlivers(_ instants: [Instant], in story: DrawnRun, _ arrows: [Arrow]) -> [Instant] {
     let clients = story.localEvents.filter { $0.event.kind == .request || $0.event.kind == .response }.map(\.event.time)
     let headed = story.facts.requests.filter { $0.answered != nil && $0.answered?.at == story.caption.focus }
     let ends = story.facts.cuts.flatMap { [$0.stretch.from, $0.stretch.to] }
+    let surrenders = story.facts.elections.filter { $0.outcome == .failed }.flatMap(\.candidacies).compactMap(\.end)
+      .filter { !story.isFault(at: $0) }
     let minor = Set(ends + clients)
       .subtracting(headed.filter { $0.attempts.count == 1 }.map(\.at))
       .subtracting(story.changes.filter { !ends.contains($0) })
+      .union(story.dialect.capabilities.has(.decree) ? surrenders : [])
       .subtracting(arrows.flatMap { [$0.start, $0.end] })
     let (others, reach) = (instants.filter { !minor.contains($0) }, story.typicalLatency * 2)
     return instants.filter { instant in

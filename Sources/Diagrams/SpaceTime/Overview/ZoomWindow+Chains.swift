@@ -12,11 +12,15 @@ extension ZoomWindow {
     let longest = story.typicalLatency * (story.coins == nil ? CausalChains.reach : 3)
     let all = story.told.filter { !story.isBesidePoint($0) }.compactMap { tale(of: $0, in: story, reach: longest) }
     // What only runs into a wall is seen well enough in the overview, and one more try of a client in any case.
-    let heard = all.filter { !$0.diesAtCut }
+    let victories = story.facts.leaderships.map(\.stretch.from)
+    let heard = all.filter { !$0.diesAtCut || victories.contains($0.at) }
     let retries = story.facts.requests.flatMap { $0.attempts.dropFirst() }.map(\.at)
-    let tales = heard.contains { $0.arrows.count > 2 } ? heard : all.filter { !$0.diesAtCut || !retries.contains($0.at) }
+    var tales = heard.contains { $0.arrows.count > 2 } ? heard : all.filter { !$0.diesAtCut || !retries.contains($0.at) }
     let focus = story.caption.focus.flatMap { focus in
-      tales.count < all.count && all.contains { $0.at == focus && $0.diesAtCut } ? nil : focus
+      all.contains { $0.at == focus } && !tales.contains { $0.at == focus } ? nil : focus
+    }
+    if tales.count < all.count, !tales.contains(where: { $0.arrows.count > 2 }) {
+      tales = [story.facts.cuts.first.flatMap { tale(ofStartOf: $0, in: story) }].compactMap(\.self)
     }
     // What all tell all under a new leader would bury how that has come to lead.
     let takeovers = tales.contains(where: \.isOfRounds) ? story.facts.leaderships.dropFirst().map(\.stretch.from) : []
@@ -67,6 +71,17 @@ extension ZoomWindow {
 
     /// Whether a cut stops most of it.
     var diesAtCut: Bool { 2 * arrows.count { $0.fate == .lost(.partition) } > arrows.count }
+  }
+
+  /// The rounds that a cut breaks into; nil where none is under way.
+  private static func tale(ofStartOf cut: Cut, in story: DrawnRun) -> Tale? {
+    let (at, latency) = (cut.stretch.from, story.typicalLatency)
+    let arrows = story.part(from: at - latency * 3, to: at + latency).arrows.filter { story.contains($0.start) }
+    guard arrows.contains(where: { $0.fate == .lost(.partition) && !$0.isAnswer || $0.isLost && $0.start < at }),
+      let last = arrows.map(\.end).max()
+    else { return nil }
+    let window = ZoomWindow(from: arrows[0].start, to: min(last, at + latency * 2))
+    return Tale(at: at, window: window, arrows: arrows, weight: 1, isOfRounds: false)
   }
 
   /// Nil where it has no messages.

@@ -41,7 +41,9 @@ struct Bystanders {
       return "\(isOne ? "reaches" : "reach") both sides throughout"
     }
     if !story.facts.hasRoles { return "what they receive is not drawn" }
-    if story.isDuel, nodes.allSatisfy(story.onlyFollows), !isOne { return "none of them \(dialect.words[.stand].one)" }
+    if dialect.capabilities.has(.decree), nodes.allSatisfy(story.onlyFollows), !isOne {
+      return "none of them \(dialect.words[.stand].one)"
+    }
     if nodes.allSatisfy(story.onlyFollows) { return "\(noun(.follower)) throughout" }
     if isOne { return "at no time \(noun(.leader))" }
     let stands = !story.isChronicle && nodes.allSatisfy { story.roles(of: $0).contains(.candidate) }

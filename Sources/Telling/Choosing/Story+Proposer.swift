@@ -1,0 +1,50 @@
+import Dialects
+import Facts
+import Timelines
+
+// Where one node alone proposes, what a fault does to it is told by whether it still reaches a quorum.
+
+extension Story {
+  /// Of a whole simulated run in which one quorum does for both phases: the node that begins all ballots.
+  var onlyProposer: NodeID? {
+    let proposers = Set(facts.elections.flatMap(\.candidates))
+    guard words.dialect.capabilities.has(.decree), proposers.count == 1, run.isWhole, !facts.isImported,
+      facts.shown == nil, facts.adversary == nil, majority.isKnown, facts.commitQuorum == majority.size
+    else { return nil }
+    return proposers.first
+  }
+
+  /// Whom that node reaches as a cut begins, if it is running then, has begun, and nothing is decided yet.
+  func predicament(at cut: Cut) -> Predicament? {
+    let start = cut.stretch.from
+    guard let proposer = onlyProposer, !cut.oneWay, facts.elections[0].start <= start,
+      start < facts.decided.first?.at ?? .never, case let company = Company(of: proposer, at: start, in: facts),
+      !company.nodes.isEmpty
+    else { return nil }
+    return Predicament(company: company, majority: majority)
+  }
+
+  /// The lesson of a run whose only trouble is one cut of all nodes, or crashes of others than its proposer; nil where that has no
+  /// bearing on its ballots.
+  func ballotsUnderFault(_ ballots: [Ballot], decision: Decision?) -> BallotsUnderFault? {
+    guard let proposer = onlyProposer, facts.chosen == nil || decision != nil, facts.messages.lost(to: .loss) == 0,
+      facts.cuts.isEmpty != facts.outages.isEmpty, facts.cuts.count <= 1,
+      facts.cuts.allSatisfy({ !$0.oneWay && $0.isComplete(among: facts.nodes.count) }),
+      facts.outages.allSatisfy({ $0.kind == .crash && $0.node != proposer }),
+      let at = ballots.dropFirst().first?.start ?? decision?.at,
+      facts.faults.allSatisfy({ $0.from < at && $0.holds(at: at) })
+    else { return nil }
+    let predicament = Predicament(company: Company(of: proposer, at: at, in: facts), majority: majority)
+    let relief = facts.faults.filter { !$0.isOpen }.map(\.to).min()
+    let fits =
+      if let decision {
+        decision.node == proposer
+          && (predicament.hasQuorum ? ballots.count == 1 : ballots.count > 1 && relief ?? .never < decision.at)
+      } else {
+        !predicament.hasQuorum && relief == nil
+      }
+    guard fits else { return nil }
+    return BallotsUnderFault(
+      ballots: ballots, decision: decision, predicament: predicament, cuts: facts.cuts, outages: facts.outages)
+  }
+}

@@ -1,0 +1,48 @@
+import Dialects
+import Facts
+import Timelines
+
+/// "A reaches two of seven: no quorum", "A still reaches three of five, a quorum."
+struct Predicament: Sentence {
+  /// Of a proposer.
+  let company: Company
+  let majority: Majority
+
+  var hasQuorum: Bool { company.nodes.count >= majority.size }
+
+  func told(in words: Wording) -> String {
+    let (name, share) = (words.opening([company.node]), words.share(company.nodes.count, of: majority))
+    if hasQuorum { return "\(name) still reaches \(share), a quorum." }
+    return "\(name) \(company.nodes.count == 1 ? "is alone" : "reaches only \(share)"): no quorum."
+  }
+}
+
+/// "Cut off from a quorum, A prepares twelve ballots in vain", "D is down; A still decides x in 40 ms."
+struct BallotsUnderFault: Headline {
+  /// All of one proposer, up to the decision.
+  let ballots: [Ballot]
+  let decision: Decision?
+  /// As its second ballot begins, or as it decides in its first.
+  let predicament: Predicament
+  /// One cut or some crashes, all in force then.
+  let cuts: [Cut]
+  let outages: [Outage]
+
+  func wordings(in words: Wording) -> [String] {
+    let name = words.name(predicament.company.node)
+    let missing = (0..<predicament.majority.nodeCount).map { NodeID($0) }.filter {
+      !predicament.company.nodes.contains($0)
+    }
+    let share = words.share(missing.count, of: predicament.majority)
+    let trouble = cuts.isEmpty ? "With \(share) down" : "Cut off from a quorum"
+    guard let decision else {
+      return ["\(trouble), \(name) \(words.stand.one) \(Wording.count(ballots.count, words.era)) in vain"]
+    }
+    let decides = "\(words.decide.one) \(words.value(decision.value))"
+    guard predicament.hasQuorum else {
+      return ["\(trouble), \(name) \(decides) only after \(cuts.isEmpty ? "a restart" : "the heal")"]
+    }
+    let state = "\(missing.count == 1 ? "is" : "are") \(cuts.isEmpty ? "down" : "cut off")"
+    return ["\(words.opening(missing)) \(state); \(name) still \(decides) in \(decision.at - ballots[0].start)"]
+  }
+}
