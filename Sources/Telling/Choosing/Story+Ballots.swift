@@ -38,6 +38,7 @@ extension Story {
       if isOfShown(lesson), lesson.title(in: words) != nil { return lesson }
     }
     if let lesson = ballotsUnderFault(begun, decision: decision), lesson.title(in: words) != nil { return lesson }
+    if let lesson = proposersApart(begun, decision: decision), lesson.title(in: words) != nil { return lesson }
     var lesson = BallotsDecide(
       ballots: begun, isDuel: episodes.isDuel(ballots), decision: decision, adversary: facts.adversary)
     lesson.isFollowed = facts.elections.contains { $0.start > decision.at }

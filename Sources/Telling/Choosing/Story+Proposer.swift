@@ -2,19 +2,31 @@ import Dialects
 import Facts
 import Timelines
 
-// Where one node alone proposes, what a fault does to it is told by whether it still reaches a quorum.
+// What a fault does to a proposer is told by whether it still reaches a quorum.
 
 extension Story {
-  /// Of a whole simulated run in which one quorum does for both phases: the node that begins all ballots.
-  var onlyProposer: NodeID? {
-    let proposers = Set(facts.elections.flatMap(\.candidates))
-    guard words.dialect.capabilities.has(.decree), proposers.count == 1, run.isWhole, !facts.isImported,
-      facts.shown == nil, facts.adversary == nil, majority.isKnown, facts.commitQuorum == majority.size
-    else { return nil }
-    return proposers.first
+  /// Of a whole simulated run in which one quorum does for both phases: the nodes that begin ballots. Else none.
+  private var proposers: Set<NodeID> {
+    guard words.dialect.capabilities.has(.decree), run.isWhole, !facts.isImported, facts.shown == nil,
+      facts.adversary == nil, majority.isKnown, facts.commitQuorum == majority.size
+    else { return [] }
+    return Set(facts.elections.flatMap(\.candidates))
   }
 
-  /// Whom that node reaches as a cut begins, if it is running then, has begun, and nothing is decided yet.
+  var onlyProposer: NodeID? { proposers.count == 1 ? proposers.first : nil }
+
+  /// Where the only fault is a cut that stands between two proposers as one of them decides.
+  func proposersApart(_ ballots: [Ballot], decision: Decision) -> ProposersApart? {
+    guard proposers.count == 2, proposers.contains(decision.node), facts.faults.count == 1, let cut = facts.cuts.first,
+      !cut.oneWay, cut.stretch.holds(at: decision.at), let rival = ballots.first(where: { $0.proposer != decision.node }),
+      cut.separates(rival.proposer, from: decision.node)
+    else { return nil }
+    let other = Predicament(company: Company(of: rival.proposer, at: decision.at, in: facts), majority: majority)
+    let own = Predicament(company: Company(of: decision.node, at: decision.at, in: facts), majority: majority)
+    return own.hasQuorum && !other.hasQuorum ? ProposersApart(cut: cut, decision: decision, own: own, rival: other) : nil
+  }
+
+  /// Whom the only proposer reaches as a cut begins, if it is running then, has begun, and nothing is decided yet.
   func predicament(at cut: Cut) -> Predicament? {
     let start = cut.stretch.from
     guard let proposer = onlyProposer, !cut.oneWay, facts.elections[0].start <= start,
@@ -24,10 +36,11 @@ extension Story {
     return Predicament(company: company, majority: majority)
   }
 
-  /// The lesson of a run whose only trouble is one cut of all nodes, or crashes of others than its proposer; nil where that has no
+  /// The lesson of a run with one value, whose only trouble is one cut of all nodes, or crashes of others than its proposer; nil where that has no
   /// bearing on its ballots.
   func ballotsUnderFault(_ ballots: [Ballot], decision: Decision?) -> BallotsUnderFault? {
     guard let proposer = onlyProposer, facts.chosen == nil || decision != nil, facts.messages.lost(to: .loss) == 0,
+      Set(facts.requests.filter { $0.at < decision?.at ?? .never }.map(\.text)).count == 1,
       facts.cuts.isEmpty != facts.outages.isEmpty, facts.cuts.count <= 1,
       facts.cuts.allSatisfy({ !$0.oneWay && $0.isComplete(among: facts.nodes.count) }),
       facts.outages.allSatisfy({ $0.kind == .crash && $0.node != proposer }),

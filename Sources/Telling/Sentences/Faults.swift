@@ -96,10 +96,10 @@ struct LeaderCut: Remark {
     let verb = oneWayCuts.isEmpty ? "reaches" : "gets answers from"
     let reach =
       others.isEmpty ? isAlone ? "is alone" : "\(verb) \(nobody)" : "\(verb) only \(words.list(others))\(among)\(share)"
+    // Whoever proposes leads nobody.
+    let office = words.dialect.capabilities.has(.decree) ? "proposer" : words.leader.one
     return say(
-      "", opening,
-      " \(name), \(words.leader.one)\(words.era("of", leader.term)), \(reach)\(majority.isKnown ? ": no majority" : "")."
-    )
+      "", opening, " \(name), \(office)\(words.era("of", leader.term)), \(reach)\(majority.isKnown ? ": no majority" : "").")
   }
 }
 

@@ -46,3 +46,17 @@ struct BallotsUnderFault: Headline {
     return ["\(words.opening(missing)) \(state); \(name) still \(decides) in \(decision.at - ballots[0].start)"]
   }
 }
+
+/// "A is cut off from a quorum; E has one, and decides y."
+struct ProposersApart: Headline {
+  let cut: Cut
+  let decision: Decision
+  /// Of the node that decides, and of the other proposer, as it does.
+  let own: Predicament
+  let rival: Predicament
+
+  func wordings(in words: Wording) -> [String] {
+    let decides = "\(words.decide.one) \(words.value(decision.value))"
+    return ["\(words.name(rival.company.node)) is cut off from a quorum; \(words.name(decision.node)) has one, and \(decides)"]
+  }
+}

@@ -377,15 +377,17 @@ struct CausalChains {
     return story.facts.decided.contains { $0.node == arrow.target && question.start < $0.at && $0.at < arrow.end }
   }
 
-  /// Losses by chance and lies, but no flood; of each step in which a node equivocates two messages that differ; and the evidence that a remark cites.
+  /// Losses by chance or with a remark, and lies, but no flood; of each step in which a node equivocates two messages that differ; and the evidence that a remark cites.
   private func wrongs(among arrows: [Arrow], told: [NodeStep]) -> [Arrow] {
     let cited = story.accounts.filter { told.contains($0.step) }.flatMap(\.evidence)
     var steps: Set<NodeStep> = []
     let pairs = story.facts.equivocations.filter { steps.insert(NodeStep(node: $0.liar, at: $0.at)).inserted }.flatMap(
       \.pair)
     let telling = Set(pairs + cited)
+    let missed = story.told.filter(\.tellsLoss).compactMap { loss in loss.node.map { NodeStep(node: $0, at: loss.at) } }
     return arrows.filter {
-      $0.isLostByChance || ($0.isTelling ? telling.contains(MessageID($0.message)) : $0.lie != nil && $0.lie != .flood)
+      $0.isLostByChance || $0.isLost && missed.contains($0.arrival)
+        || ($0.isTelling ? telling.contains(MessageID($0.message)) : $0.lie != nil && $0.lie != .flood)
     }
   }
 }

@@ -12,10 +12,10 @@ extension DrawnRun {
       && Set(facts.elections.flatMap(\.candidates)).count == 2
   }
 
-  /// Where one node alone proposes: of each step of each ballot that a wall stops, the shortest line, if it passes two lanes at most.
-  /// That these die is why it has no quorum, or why others do not hear of its decision.
+  /// Of each step of each ballot that a wall stops, the shortest line, if it passes two lanes at most.
+  /// That these die is why a proposer has no quorum, or why others do not hear of its decision.
   func firstOfBallotsAtWalls(among arrows: [Arrow], on lanes: [NodeID]) -> [Arrow] {
-    guard dialect.capabilities.has(.decree), Set(facts.elections.flatMap(\.candidates)).count == 1 else { return [] }
+    guard dialect.capabilities.has(.decree) else { return [] }
     let stopped = arrows.filter {
       $0.fate == .lost(.partition) && (1...3).contains(abs(lanes.way(of: $0))) && !isStoppedWithoutWall($0, among: lanes)
     }

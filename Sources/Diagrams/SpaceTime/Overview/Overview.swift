@@ -230,6 +230,13 @@ struct Overview {
       story, order: order, from: story.from, to: story.to, folding: (lines, [], []), start: time.start,
       width: options.width, gap: 0
     ).time
+    // What has been left of a silent end is not worth a tear, and another sliver beyond that.
+    if let last = torn.folds.last, last.to == story.to, story.to < story.facts.end, !story.keepsEnds,
+      case let end = last.from + Elapsed(microseconds: story.typicalLatency.microseconds / 2), end < story.to,
+      let shorter = limited(to: story.part(from: story.from, to: end), on: time)?.torn(between: lines)
+    {
+      return shorter
+    }
     guard time.folds.isEmpty, lines.count > 2, torn.end > time.end - 1, torn.scale > 1.125 * time.scale,
       !callouts.contains(where: { torn.isFolded($0.at) })
     else {

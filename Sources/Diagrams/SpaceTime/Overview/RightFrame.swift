@@ -74,8 +74,10 @@ struct RightFrame {
     let clients = story.localEvents.filter { $0.event.kind == .request || $0.event.kind == .response }.map(\.event.time)
     let headed = story.facts.requests.filter { $0.answered != nil && $0.answered?.at == story.caption.focus }
     let ends = story.facts.cuts.flatMap { [$0.stretch.from, $0.stretch.to] }
-    let surrenders = story.facts.elections.filter { $0.outcome == .failed }.flatMap(\.candidacies).compactMap(\.end)
-      .filter { !story.isFault(at: $0) }
+    let surrenders = story.localEvents.map(\.event).filter {
+      $0.kind == .state && $0.role == .follower && $0.time > story.from && !story.isFault(at: $0.time)
+        && !arrows.map(\.end).contains($0.time)
+    }.map(\.time)
     let minor = Set(ends + clients)
       .subtracting(headed.filter { $0.attempts.count == 1 }.map(\.at))
       .subtracting(story.changes.filter { !ends.contains($0) })
