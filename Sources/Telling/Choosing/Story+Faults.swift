@@ -142,6 +142,10 @@ extension Story {
       !outage.isFromStart, words.dialect.capabilities.hasVotes, facts.faults.count > 1,
       facts.faults.count(where: { $0.from == outage.stretch.from }) == 1
     else { return nil }
+    func faults(during outage: Outage) -> Int { facts.faults.count { $0.holds(at: outage.stretch.from) } }
+    // The same count is not told twice.
+    let earlier = facts.outages.prefix { $0 != outage }.filter { $0.ledTerm == nil }
+    guard !earlier.contains(where: { faults(during: $0) == faults(during: outage) }) else { return nil }
     let edges = facts.faults.flatMap { [$0.from, $0.to] }.filter { $0 > outage.stretch.from }
     return edges.min().map { Stretch(from: outage.stretch.from, to: $0) }
   }

@@ -61,7 +61,9 @@ extension Story {
     let trouble = min(firstFault, facts.leaderStalls.first?.stretch.from ?? .never)
     let caused = all.filter { $0.from >= trouble }
     let lapse = (headline as? MajorityLost).flatMap { $0.standstill.outages.isEmpty ? nil : $0.standstill.stretch }
-    let blamed = (headline as? LeaderFalls)?.fall.outage.stretch ?? lapse
+    // One that tells of the whole stop too may tell of a time without a majority that is most of that.
+    let isMost = (headline as? MajorityLost)?.cost.map { (lapse?.length ?? .zero) * 2 > $0.stretch.length } ?? false
+    let blamed = (headline as? LeaderFalls)?.fall.outage.stretch ?? (isMost ? nil : lapse)
     if let blamed,
       caused.contains(where: { !$0.isOpen && $0.covers(blamed.from) && $0.isWellUnderWay(at: blamed.from) })
     {

@@ -13,8 +13,9 @@ struct MajorityLost: Headline {
   func wordings(in words: Wording) -> [String] {
     let usual = lapses(in: words, cut: "the network cut")
     guard let length = cost.map({ Wording.length(of: $0.stretch) }) else { return usual }
-    return ["\(usual[0]); writes stop for \(length)", "\(lapses(in: words, cut: "a cut")[0]), no writes for \(length)"]
-      + usual
+    let brief = lapses(in: words, cut: "a cut")
+    return ["\(usual[0]); writes stop for \(length)"]
+      + brief.prefix(max(brief.count - 1, 1)).map { "\($0), no writes for \(length)" } + usual
   }
 
   func title(in words: Wording) -> String? { longTitle(in: words) }
@@ -42,9 +43,9 @@ struct MajorityLost: Headline {
     let nodes = Array(Set(standstill.outages.map(\.node))).sorted()
     let state = standstill.outages.contains { $0.kind == .pause } ? "out" : "down"
     let cut = standstill.cuts.isEmpty ? "" : " and \(noun)"
-    return [
-      "With \(words.list(nodes)) \(state)\(cut), no \(words.majority) \(length)", "No \(words.majority) \(length)",
-    ]
+    // Where names are too long, their number still says why.
+    let fallen = [words.list(nodes)] + (nodes.count > 1 && !words.isOfLogs ? [Wording.count(nodes.count, "node")] : [])
+    return fallen.map { "With \($0) \(state)\(cut), no \(words.majority) \(length)" } + ["No \(words.majority) \(length)"]
   }
 }
 

@@ -6,6 +6,7 @@ import Timelines
 
 extension TimeMap {
   private static let mostTears = 5
+  private static let leastRoundsInTear: Int64 = 6
   /// What is drawn of the routine on either side of a tear, at least, in pixels.
   private static let leastContext = 26.0
   /// Enough for "cut" in a wall, and to part "A crashes" from "A is back"; in pixels.
@@ -111,10 +112,13 @@ extension TimeMap {
       pauses.prefix(count).map(roomForName).reduce(length, -) - Double(count)
         * (Metrics.rightFold + 2 * Self.leastContext)
     }
+    // Between incidents, a few rounds take less room than a tear and the time on either side of it.
+    let leastPause = (story.showsIncidents ? story.heartbeatPeriod ?? .zero : .zero).microseconds * Self.leastRoundsInTear
     // Many tears are worth it only where they gain much.
     let worthwhile = (0...min(pauses.count, Self.mostTears)).last { count in
       guard count > 0, room(count) >= length / 4 else { return false }
       let shortest = (pauses[count - 1].to - pauses[count - 1].from).microseconds
+      if shortest < leastPause { return false }
       // After the last event nothing is lost by a tear.
       if count == 1, rest(without: 1) < total / 2, pauses[0].to == story.to, story.isSilent(after: pauses[0].from) {
         return true
@@ -278,6 +282,12 @@ extension DrawnRun {
       request.wait?.givenUp.map { (from: request.begun, to: $0) }
     }
     flights += doubts + (failures.count <= 4 ? failures : [])
+    // Of a majority that is lost for good, a few rounds show what that means.
+    if showsIncidents, let period = heartbeatPeriod, let lapse = facts.lapsesOfMajority.last?.stretch, lapse.isOpen,
+      contains(lapse.from)
+    {
+      flights.append((lapse.from, min(lapse.from + period * 4, to)))
+    }
     // A fault that nothing comes of would stand among bare lanes: the next round shows that all goes on.
     if flights.isEmpty, !facts.isImported, !isChronicle, let fault = firstFault, fault > from,
       let round = arrows.first(where: { $0.start >= fault && $0.messageClass == .append }),

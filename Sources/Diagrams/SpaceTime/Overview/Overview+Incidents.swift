@@ -111,9 +111,15 @@ extension DrawnRun {
     showsIncidents && arrow.fate == .lost(.partition) && arrow.messageClass == .append && !isOfLeaderInPower(arrow)
   }
 
-  /// The first outage that is seen to begin or end, where one node leads throughout and the network is never cut.
+  /// Where one node alone leads and the network is never cut: the outage that takes its majority, or else the first that is seen to
+  /// begin or end. Nil where that node is one too many itself: a round that has gone well would seem to be why writes stop.
   private var outageUnderOneLeader: Outage? {
     guard showsIncidents, facts.leaderships.count == 1, facts.cuts.isEmpty else { return nil }
+    if let lapse = facts.lapsesOfMajority.first(where: { !$0.stretch.isEarlier }),
+      let last = facts.outages.last(where: { $0.isDown && $0.stretch.from == lapse.stretch.from })
+    {
+      return last.node == facts.leaderships[0].node ? nil : last
+    }
     return facts.outages.first { $0.isDown && !($0.stretch.isEarlier && $0.stretch.isOpen) }
   }
 
