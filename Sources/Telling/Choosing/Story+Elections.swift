@@ -308,7 +308,8 @@ extension Story {
       victory.at < (episodes.divisions.first?.cut.stretch.from ?? .zero)
       || victory.at < (episodes.falls.first?.outage.stretch.from ?? .zero)
     // The fall of a leader that has long been of no use is not what the others have waited for.
-    if case .fall(let fall) = victory.cause, hasFewIncidents, !facts.isImported, needsExplaining || facts.nodes.count == 3,
+    if case .fall(let fall) = victory.cause, hasFewIncidents, !facts.isImported,
+      needsExplaining || facts.nodes.count == 3,
       facts.unwritable.contains(where: {
         $0.to == victory.at && !$0.isStartUp && $0.isWellUnderWay(at: fall.outage.stretch.from)
       })

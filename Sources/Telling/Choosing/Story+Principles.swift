@@ -46,7 +46,8 @@ extension Story {
     }
     // A leader that could commit no more is missed already.
     if let outage = (remark as? GoesDown)?.outage, outage.ledTerm != nil,
-      facts.cuts.contains(where: { $0.stretch.from < outage.stretch.from && $0.stretch.holds(at: outage.stretch.from) }),
+      facts.cuts.contains(where: { $0.stretch.from < outage.stretch.from && $0.stretch.holds(at: outage.stretch.from) }
+      ),
       facts.reach(of: outage.node, at: outage.stretch.from - .microseconds(1)).count < facts.commitQuorum
     {
       return nil

@@ -18,12 +18,14 @@ extension Story {
   /// Where the only fault is a cut that stands between two proposers as one of them decides.
   func proposersApart(_ ballots: [Ballot], decision: Decision) -> ProposersApart? {
     guard proposers.count == 2, proposers.contains(decision.node), facts.faults.count == 1, let cut = facts.cuts.first,
-      !cut.oneWay, cut.stretch.holds(at: decision.at), let rival = ballots.first(where: { $0.proposer != decision.node }),
+      !cut.oneWay, cut.stretch.holds(at: decision.at),
+      let rival = ballots.first(where: { $0.proposer != decision.node }),
       cut.separates(rival.proposer, from: decision.node)
     else { return nil }
     let other = Predicament(company: Company(of: rival.proposer, at: decision.at, in: facts), majority: majority)
     let own = Predicament(company: Company(of: decision.node, at: decision.at, in: facts), majority: majority)
-    return own.hasQuorum && !other.hasQuorum ? ProposersApart(cut: cut, decision: decision, own: own, rival: other) : nil
+    return own.hasQuorum && !other.hasQuorum
+      ? ProposersApart(cut: cut, decision: decision, own: own, rival: other) : nil
   }
 
   /// Whom the only proposer reaches as a cut begins, if it is running then, has begun, and nothing is decided yet.

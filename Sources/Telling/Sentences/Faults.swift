@@ -99,7 +99,8 @@ struct LeaderCut: Remark {
     // Whoever proposes leads nobody.
     let office = words.dialect.capabilities.has(.decree) ? "proposer" : words.leader.one
     return say(
-      "", opening, " \(name), \(office)\(words.era("of", leader.term)), \(reach)\(majority.isKnown ? ": no majority" : "").")
+      "", opening,
+      " \(name), \(office)\(words.era("of", leader.term)), \(reach)\(majority.isKnown ? ": no majority" : "").")
   }
 }
 

@@ -45,7 +45,9 @@ struct MajorityLost: Headline {
     let cut = standstill.cuts.isEmpty ? "" : " and \(noun)"
     // Where names are too long, their number still says why.
     let fallen = [words.list(nodes)] + (nodes.count > 1 && !words.isOfLogs ? [Wording.count(nodes.count, "node")] : [])
-    return fallen.map { "With \($0) \(state)\(cut), no \(words.majority) \(length)" } + ["No \(words.majority) \(length)"]
+    return fallen.map { "With \($0) \(state)\(cut), no \(words.majority) \(length)" } + [
+      "No \(words.majority) \(length)"
+    ]
   }
 }
 

@@ -57,6 +57,8 @@ struct ProposersApart: Headline {
 
   func wordings(in words: Wording) -> [String] {
     let decides = "\(words.decide.one) \(words.value(decision.value))"
-    return ["\(words.name(rival.company.node)) is cut off from a quorum; \(words.name(decision.node)) has one, and \(decides)"]
+    return [
+      "\(words.name(rival.company.node)) is cut off from a quorum; \(words.name(decision.node)) has one, and \(decides)"
+    ]
   }
 }

@@ -17,7 +17,8 @@ extension DrawnRun {
   func firstOfBallotsAtWalls(among arrows: [Arrow], on lanes: [NodeID]) -> [Arrow] {
     guard dialect.capabilities.has(.decree) else { return [] }
     let stopped = arrows.filter {
-      $0.fate == .lost(.partition) && (1...3).contains(abs(lanes.way(of: $0))) && !isStoppedWithoutWall($0, among: lanes)
+      $0.fate == .lost(.partition) && (1...3).contains(abs(lanes.way(of: $0)))
+        && !isStoppedWithoutWall($0, among: lanes)
     }
     return stopped.filter { line in
       let step = stopped.filter { $0.type == line.type && $0.term == line.term }

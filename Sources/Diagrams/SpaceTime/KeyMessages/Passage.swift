@@ -297,7 +297,8 @@ struct Passage {
       let isTold = arrow.isDoomed && overview.callouts.contains { $0.tellsLoss && $0.at == arrow.end }
       // That none of the votes of a transaction is heard is why it blocks.
       if story.hasOnlyVotes, arrow.fate == .lost(.down), arrow.messageClass == .yes { return false }
-      guard !essentials.contains(arrow), !isTold, !story.leavesOutParticipant(arrow), !(withoutFallen + walled).contains(arrow)
+      guard !essentials.contains(arrow), !isTold, !story.leavesOutParticipant(arrow),
+        !(withoutFallen + walled).contains(arrow)
       else { return false }
       guard let from = lanes.firstIndex(of: arrow.source), let to = lanes.firstIndex(of: arrow.target),
         abs(from - to) == 1 || mayGoToAll(arrow, on: lanes, in: story)

@@ -113,7 +113,8 @@ extension TimeMap {
         * (Metrics.rightFold + 2 * Self.leastContext)
     }
     // Between incidents, a few rounds take less room than a tear and the time on either side of it.
-    let leastPause = (story.showsIncidents ? story.heartbeatPeriod ?? .zero : .zero).microseconds * Self.leastRoundsInTear
+    let leastPause =
+      (story.showsIncidents ? story.heartbeatPeriod ?? .zero : .zero).microseconds * Self.leastRoundsInTear
     // Many tears are worth it only where they gain much.
     let worthwhile = (0...min(pauses.count, Self.mostTears)).last { count in
       guard count > 0, room(count) >= length / 4 else { return false }

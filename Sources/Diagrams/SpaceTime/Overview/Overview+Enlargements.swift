@@ -41,7 +41,8 @@ extension Overview {
     let ends = arrows.map(\.source) + arrows.filter { $0.fate != .lost(.partition) }.map(\.target)
     let busy = part.lanes(among: order, with: Set(ends + part.told.compactMap(\.node)))
     let behind = Dictionary(grouping: stopped, by: \.departure).values.compactMap { fan in
-      fan.contains { busy.contains($0.target) } ? nil : fan.min { abs(order.way(of: $0)) < abs(order.way(of: $1)) }?.target
+      fan.contains { busy.contains($0.target) }
+        ? nil : fan.min { abs(order.way(of: $0)) < abs(order.way(of: $1)) }?.target
     }
     return order.filter { busy.contains($0) || behind.contains($0) }
   }

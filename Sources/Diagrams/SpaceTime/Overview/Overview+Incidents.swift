@@ -55,7 +55,9 @@ extension Overview {
     let gain = framed.time.scale / time.scale
     let saved = time.folds.count - framed.time.folds.count
     let least =
-      saved > 2 ? Self.leastGain.forManyTears : saved > 0 ? Self.leastGain.forFewerTears : saved == 0 ? Self.leastGain.alone : Self.leastGain.forMoreTears
+      saved > 2
+      ? Self.leastGain.forManyTears
+      : saved > 0 ? Self.leastGain.forFewerTears : saved == 0 ? Self.leastGain.alone : Self.leastGain.forMoreTears
     // In a short run of three nodes, the first election is worth its room.
     return gain >= least && (saved > 0 || order.count > 3 || story.isLongAmongThree) ? framed : nil
   }

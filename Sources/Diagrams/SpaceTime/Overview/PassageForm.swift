@@ -25,7 +25,8 @@ struct PassageForm {
       told.map(\.at) + changes + facts.outages.map(\.stretch.from) + facts.notes.map(\.at)
       + facts.unwritable.filter(\.isOpen).map { $0.to - whole.typicalLatency * 4 }
       + sequels.filter { !isOver || $0 <= shown.upperBound }
-    guard !whole.keepsEnds, facts.cuts.isEmpty || whole.isAbortedByCut(during: shown), instants.allSatisfy(shown.contains),
+    guard !whole.keepsEnds, facts.cuts.isEmpty || whole.isAbortedByCut(during: shown),
+      instants.allSatisfy(shown.contains),
       !facts.requests.flatMap(\.attempts).contains(where: { shown.contains($0.at) && zoom.frame.time.isFolded($0.at) }),
       whole.arrows.allSatisfy({ !$0.isLost || $0.isDoomed || zoom.arrows.contains($0) }),
       let limited = overview.limited(to: zoom.part, on: zoom.frame.time)

@@ -15,7 +15,8 @@ extension ZoomWindow {
     let victories = story.facts.leaderships.map(\.stretch.from)
     let heard = all.filter { !$0.diesAtCut || victories.contains($0.at) }
     let retries = story.facts.requests.flatMap { $0.attempts.dropFirst() }.map(\.at)
-    var tales = heard.contains { $0.arrows.count > 2 } ? heard : all.filter { !$0.diesAtCut || !retries.contains($0.at) }
+    var tales =
+      heard.contains { $0.arrows.count > 2 } ? heard : all.filter { !$0.diesAtCut || !retries.contains($0.at) }
     let focus = story.caption.focus.flatMap { focus in
       all.contains { $0.at == focus } && !tales.contains { $0.at == focus } ? nil : focus
     }

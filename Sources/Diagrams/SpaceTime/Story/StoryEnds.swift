@@ -44,7 +44,9 @@ struct StoryEnds {
       }
       // "E is back" would seem to be so all that time.
       let later = whole.caption.callouts.filter { $0.at > story.to }
-      let dated = all.count == 1 && later.count == 1 ? ["\(all[0]) at \(Wording(whole.facts).instant(later[0].at, inMilliseconds: true))"] : []
+      let dated =
+        all.count == 1 && later.count == 1
+        ? ["\(all[0]) at \(Wording(whole.facts).instant(later[0].at, inMilliseconds: true))"] : []
       after =
         (dated + lists.prefix(1)).map { "\(length), not drawn: \($0)" } + lists.map { "\(length): \($0)" }
         + ["\(counted) in \(length)", length]
