@@ -58,7 +58,18 @@ struct CausesOfFaultsTests: SpaceTimeCases {
   @Test func `three-phase commit says that it aborts for want of votes`() throws {
     let events = [Self.request, "at: 1ms, partition: [[etcd-2, etcd-3], [others]]"]
     let scene = try scene(ownRun(of: "three-phase-commit", seed: 1, seconds: 1, events))
-    #expect(scene.title == "etcd-1 aborts: 2 votes have not come in time")
+    #expect(scene.title == "etcd-1 aborts: 2 of the votes have not come in time")
+  }
+
+  // MARK: Stores
+
+  @Test func `a cut that keeps the writes of one side from the other is the headline`() throws {
+    let events = [
+      "at: 300ms, partition: [[etcd-4], [others]]", "at: 400ms, propose: x=1, to: etcd-1", "at: 1100ms, heal: all",
+    ]
+    for seed in Self.seeds {
+      #expect(try scene(ownRun(of: "store", seed: seed, seconds: 3, events)).title.contains("after the heal"))
+    }
   }
 
   // MARK: Ballots
@@ -109,6 +120,25 @@ struct CausesOfFaultsTests: SpaceTimeCases {
     #expect(try scene(late).title.hasPrefix("One ballot decides x"))
     let lossy = try ownRun(of: "paxos", seed: 1, seconds: 1, loss: 30, [Self.request, "at: 2ms, crash: etcd-2"])
     #expect(try !scene(lossy).title.contains("down"))
+  }
+
+  @Test(arguments: [
+    "paxos; links: [{between: [A, B], loss: 100%}]; {at: 2ms, partition: [[D, E], [others]]}",
+    "omega-paxos; loss: 0%; {at: 0ms, crash: A}",
+    "paxos; loss: 0%; {at: 2ms, crash: A}, {at: 2ms, crash: C}, {at: 2ms, crash: D}, {at: 2ms, crash: E}, "
+      + "{at: 150ms, restart: C}, {at: 800ms, restart: D}",
+  ])
+  func `nor is a fault that is not all there is to it`(parts: String) throws {
+    let part = parts.split(separator: "; ")
+    let file = """
+      protocol: \(part[0])
+      nodes: [A, B, C, D, E]
+      duration: 1500ms
+      network: {\(part[1])}
+      events: [{at: 1ms, propose: x, to: B}, \(part[2])]
+      """
+    let scene = try scene(run(written: file))
+    #expect(!(scene.title + text(.note, in: scene)).contains("still") && !scene.title.contains("only after"))
   }
 
   // MARK: All tell all

@@ -66,6 +66,14 @@ struct SeveralIncidentsTests: SpaceTimeCases {
     #expect(words(in: scene) { $0.style == "left out" }.last?.hasSuffix("is back at 1400 ms") == true)
   }
 
+  @Test func `that band gives no one instant for several commits`() throws {
+    let commands = [1200, 1700, 1710].map { "at: \($0)ms, propose: x=\($0), to: leader" }
+    for seed in Self.seeds {
+      let scene = try scene(ownRun(seed: seed, seconds: 3, ["at: 700ms, crash: leader"] + commands))
+      #expect(!words(in: scene) { $0.style == "left out" }.contains { $0.contains("committed at") }, "seed \(seed)")
+    }
+  }
+
   @Test func `two nodes that come back at once have a length each`() throws {
     let events = ["at: 600ms, crash: follower 1", "at: 900ms, crash: follower 1", "at: 1200ms, restart: stopped"]
     let notes = text(.note, in: try scene(ownRun(seed: 2, nodes: 5, seconds: 2, events)))
@@ -78,5 +86,7 @@ struct SeveralIncidentsTests: SpaceTimeCases {
       try scene(ownRun(of: "raft-service", seed: 0, seconds: 2, events)), try scene(ownRun(seed: 0, seconds: 2, events))
     )
     #expect(text(.legendText, in: with).contains("no-op: ") && !text(.legendText, in: without).contains("no-op"))
+    let asked = try scene(ownRun(seed: 0, seconds: 2, ["at: 700ms, propose: mode=no-op, to: leader"]))
+    #expect(!text(.legendText, in: asked).contains("empty entry"))
   }
 }

@@ -11,7 +11,7 @@ import Timelines
 /// - **texture** (time runs right): more than that, as bars of messages received and lost, with the rare drawn.
 ///
 /// Where time runs right and a long run has little to tell, what lies between its incidents is folded first. Among four nodes and
-/// more, and in a long run of three with a few incidents, all three draw the ``Gist`` of a run.
+/// more, and in a long run of three with a few incidents, all three draw the ``Gist`` of a run; a strip of gossip draws its ``Rumor``.
 enum SpaceTimeFigure {
   /// Up to this many messages are drawn one by one.
   static let mostArrows = 400
@@ -55,6 +55,9 @@ enum SpaceTimeFigure {
     let overview = Overview(story, options, canvas)
     let mayTrim = isWhole && options.enlargements && options.annotations.isEmpty
     guard story.showsGist else {
+      if isWhole, options.enlargements, options.nodes.isEmpty, let form = StripForm(rumorOf: story, options, canvas) {
+        return form.scene(canvas)
+      }
       if mayTrim, maySpare, let framed = overview.aroundIncidents(of: story, canvas) {
         return isStrip(framed)
           ? StripForm(framed, in: story).scene(canvas) : TextureForm(framed, in: story).scene(canvas)

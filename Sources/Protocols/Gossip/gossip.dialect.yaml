@@ -4,6 +4,10 @@ title: Gossip
 strip: none
 capabilities:
   rumors: {tells: Push, asks: Pull, answers: Answer, mails: Mail}
+stages:
+  - {state: ignorant}
+  - {state: knows, stored: true, look: probing, enters: [{event: learn}]}
+  - {state: silent, word: "knows, but is silent", stored: true, look: done, enters: [{event: retire}]}
 # Susceptible, infective, removed (Demers and others 1987, §1.4), in the words of that paper for rumors.
 machine:
   # Whoever gets mail tells nobody.

@@ -119,7 +119,7 @@ struct ThreePhaseCommit: Deciding {
       guard round == .votes else { return conclude(&turn) }
       recordRound("aborts at a timeout", &turn)
       let missing = nodeCount - answered.count
-      let votes = missing == 1 ? "one vote has" : "\(missing) votes have"
+      let votes = missing == 1 ? "one vote has" : "\(missing) of the votes have"
       turn.recordMilestone("misses-votes", "aborts: \(votes) not come in time")
       announce(.aborted, &turn)
     case .coordinator:

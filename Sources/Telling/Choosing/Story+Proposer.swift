@@ -5,10 +5,11 @@ import Timelines
 // What a fault does to a proposer is told by whether it still reaches a quorum.
 
 extension Story {
-  /// Of a whole simulated run in which one quorum does for both phases: the nodes that begin ballots. Else none.
+  /// Of a whole simulated run in which one quorum does for both phases, and only cuts and crashes stop messages: the nodes that begin ballots. Else none.
   private var proposers: Set<NodeID> {
     guard words.dialect.capabilities.has(.decree), run.isWhole, !facts.isImported, facts.shown == nil,
-      facts.adversary == nil, majority.isKnown, facts.commitQuorum == majority.size
+      facts.adversary == nil, majority.isKnown, facts.commitQuorum == majority.size,
+      DropCause.allCases.allSatisfy({ [.partition, .down].contains($0) || facts.messages.lost(to: $0) == 0 })
     else { return [] }
     return Set(facts.elections.flatMap(\.candidates))
   }
@@ -22,8 +23,8 @@ extension Story {
       let rival = ballots.first(where: { $0.proposer != decision.node }),
       cut.separates(rival.proposer, from: decision.node)
     else { return nil }
-    let other = Predicament(company: Company(of: rival.proposer, at: decision.at, in: facts), majority: majority)
-    let own = Predicament(company: Company(of: decision.node, at: decision.at, in: facts), majority: majority)
+    let other = predicament(of: rival.proposer, at: decision.at)
+    let own = predicament(of: decision.node, at: decision.at)
     return own.hasQuorum && !other.hasQuorum
       ? ProposersApart(cut: cut, decision: decision, own: own, rival: other) : nil
   }
@@ -38,28 +39,34 @@ extension Story {
     return Predicament(company: company, majority: majority)
   }
 
-  /// The lesson of a run with one value, whose only trouble is one cut of all nodes, or crashes of others than its proposer; nil where that has no
-  /// bearing on its ballots.
+  /// The lesson of a run with one value, whose only trouble is one cut of all nodes, or crashes of others than its proposer; nil where
+  /// that has no bearing on its ballots, or is not all that has.
   func ballotsUnderFault(_ ballots: [Ballot], decision: Decision?) -> BallotsUnderFault? {
-    guard let proposer = onlyProposer, facts.chosen == nil || decision != nil, facts.messages.lost(to: .loss) == 0,
-      Set(facts.requests.filter { $0.at < decision?.at ?? .never }.map(\.text)).count == 1,
-      facts.cuts.isEmpty != facts.outages.isEmpty, facts.cuts.count <= 1,
+    let asked = facts.requests.filter { $0.at < decision?.at ?? .never }
+    guard let proposer = onlyProposer, facts.chosen == nil || decision != nil, Set(asked.map(\.text)).count == 1,
+      asked[0].at == ballots[0].start, facts.cuts.isEmpty != facts.outages.isEmpty, facts.cuts.count <= 1,
       facts.cuts.allSatisfy({ !$0.oneWay && $0.isComplete(among: facts.nodes.count) }),
       facts.outages.allSatisfy({ $0.kind == .crash && $0.node != proposer }),
       let at = ballots.dropFirst().first?.start ?? decision?.at,
       facts.faults.allSatisfy({ $0.from < at && $0.holds(at: at) })
     else { return nil }
-    let predicament = Predicament(company: Company(of: proposer, at: at, in: facts), majority: majority)
+    let predicament = predicament(of: proposer, at: at)
     let relief = facts.faults.filter { !$0.isOpen }.map(\.to).min()
     let fits =
-      if let decision {
-        decision.node == proposer
-          && (predicament.hasQuorum ? ballots.count == 1 : ballots.count > 1 && relief ?? .never < decision.at)
-      } else {
-        !predicament.hasQuorum && relief == nil
+      switch (decision, relief) {
+      case (nil, let relief): !predicament.hasQuorum && relief == nil
+      case (let decision?, _) where predicament.hasQuorum: decision.node == proposer && ballots.count == 1
+      case (let decision?, let relief?):
+        decision.node == proposer && relief < decision.at && ballots.count { $0.start >= relief } <= 1
+          && self.predicament(of: proposer, at: relief).hasQuorum
+      default: false
       }
     guard fits else { return nil }
     return BallotsUnderFault(
       ballots: ballots, decision: decision, predicament: predicament, cuts: facts.cuts, outages: facts.outages)
+  }
+
+  private func predicament(of node: NodeID, at instant: Instant) -> Predicament {
+    Predicament(company: Company(of: node, at: instant, in: facts), majority: majority)
   }
 }

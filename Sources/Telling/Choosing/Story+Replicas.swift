@@ -11,6 +11,14 @@ extension Story {
     }
   }
 
+  /// The only cut of a whole run, where it keeps the writes of one side from the other until it heals.
+  private var oneSidedReunion: Reunion? {
+    guard run.isWhole, facts.faults.count == 1 else { return nil }
+    return facts.reunions().first {
+      $0.sides.count == 1 && !$0.cut.stretch.isOpen && $0.divergence?.stretch.isOpen == false
+    }
+  }
+
   /// What a run of a replicated store shows: what a cut did to it, how much had to be compared, whether all agree.
   func reconciliation() -> (any Headline)? {
     guard let store = facts.replication, let last = store.divergences.last else { return nil }
@@ -38,7 +46,7 @@ extension Story {
       return StillDiffer(
         divergence: last, keys: keys, isCut: facts.cuts.contains { $0.stretch.isOpen && $0.lost > 0 })
     }
-    if let reunion {
+    if let reunion = reunion ?? oneSidedReunion {
       let write = facts.write(prolonging: reunion.divergence, after: reunion.cut.stretch.to)
       return SidesReunite(reunion: reunion, conflict: openConflict(after: reunion, store), laterWrite: write)
     }

@@ -2,7 +2,7 @@ import Dialects
 import Facts
 import Timelines
 
-/// "A reaches two of seven: no quorum", "A still reaches three of five, a quorum."
+/// "A reaches only two of seven: no quorum", "A still reaches three of five, a quorum."
 struct Predicament: Sentence {
   /// Of a proposer.
   let company: Company

@@ -205,7 +205,8 @@ struct SidesReunite: Headline {
         "All agree \(after), \(delay) after a later write\(open)", "All agree \(delay) after a late write\(open)",
       ]
     }
-    return ["\(sides) take writes; \(after) all agree\(open)", "All agree \(after)\(open)", "All agree again \(after)"]
+    let writes = "\(sides) \(count == 1 ? "takes" : "take") writes"
+    return ["\(writes); \(after) all agree\(open)", "All agree \(after)\(open)", "All agree again \(after)"]
   }
 }
 

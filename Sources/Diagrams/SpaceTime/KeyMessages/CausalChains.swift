@@ -46,8 +46,12 @@ struct CausalChains {
   /// The step of which a remark tells; nil for one on a fault, which no message brings about.
   func step(of callout: Callout) -> NodeStep? {
     guard !story.isFault(at: callout.at), !callout.tellsLoss else { return nil }
-    // One on all nodes stands where the last of them decides.
-    let node = callout.node ?? story.facts.decided.first { $0.at == callout.at }?.node
+    // One on all nodes stands where the last of them decides, or the last replica catches up after a fault; a conflict would be the greater news.
+    let catchesUp = story.facts.replication?.conflicts.isEmpty == true && callout.at > story.firstFault ?? .never
+    let learners = catchesUp ? story.localEvents : []
+    let node =
+      callout.node ?? story.facts.decided.first { $0.at == callout.at }?.node
+      ?? learners.last { $0.event.kind == .learn && $0.event.time == callout.at }?.event.node
     return node.map { NodeStep(node: $0, at: callout.at) }
   }
 
@@ -384,9 +388,8 @@ struct CausalChains {
     let pairs = story.facts.equivocations.filter { steps.insert(NodeStep(node: $0.liar, at: $0.at)).inserted }.flatMap(
       \.pair)
     let telling = Set(pairs + cited)
-    let missed = story.told.filter(\.tellsLoss).compactMap { loss in loss.node.map { NodeStep(node: $0, at: loss.at) } }
     return arrows.filter {
-      $0.isLostByChance || $0.isLost && missed.contains($0.arrival)
+      $0.isLostByChance || story.isToldLost($0)
         || ($0.isTelling ? telling.contains(MessageID($0.message)) : $0.lie != nil && $0.lie != .flood)
     }
   }

@@ -131,8 +131,9 @@ private struct Pins {
   private static func target(of disc: Discs.Disc, on panel: Panel) -> Target? {
     let axes = panel.axes
     guard !axes.time.isFolded(disc.at), !disc.isNote || disc.node != nil else { return nil }
-    if disc.tellsLoss || disc.node == nil && !panel.story.isFault(at: disc.at), let cross = panel.cross(dueAt: disc.at)
-    {
+    // In rounds, what is lost is due in the very instant in which others hear.
+    let isOfOther = panel.story.isFault(at: disc.at) || panel.story.facts.spreads.first?.half == disc.at
+    if disc.tellsLoss || disc.node == nil && !isOfOther, let cross = panel.cross(dueAt: disc.at) {
       return Target(point: cross, clearance: 7)
     }
     // Where lines are ticks, one that is refused is below the lane of its target.

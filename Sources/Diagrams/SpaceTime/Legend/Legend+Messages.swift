@@ -75,10 +75,10 @@ extension Legend {
     return [messageEntry(words, panel.pen(for: first, canvas.theme), hasHead: first.reachesTarget, canvas.theme)]
   }
 
-  /// "no-op: an entry without a command", where key messages are labelled with that and no client has asked for it.
+  /// "no-op: a new leader’s empty entry", where key messages are labelled with that and no client has asked for it.
   static func fillerEntries(_ panels: [Panel], on canvas: Canvas) -> [Page.LegendEntry] {
     guard let story = panels.first?.story, story.showsGist, case let filler = story.dialect.capabilities.filler,
-      !filler.isEmpty
+      !filler.isEmpty, !story.facts.requests.contains(where: { story.timeline.text($0.text).contains(filler) })
     else { return [] }
     let isWritten = canvas.items.contains { item in
       if case .text(let text) = item.shape, item.tag.kind == .label { text.string.contains(filler) } else { false }

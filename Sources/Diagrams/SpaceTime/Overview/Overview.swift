@@ -57,9 +57,12 @@ struct Overview {
   }
 
   /// The same in the order that its ``DecisiveArrows`` ask for, unless an order was asked for.
-  func ordered(for decisive: DecisiveArrows) -> Overview {
+  func ordered(for decisive: DecisiveArrows) -> Overview { ordered(as: decisive.lanes(order)) }
+
+  /// The same on these lanes, unless an order was asked for.
+  func ordered(as lanes: [NodeID]) -> Overview {
     var overview = self
-    if options.nodes.isEmpty { overview.order = decisive.lanes(order) }
+    if options.nodes.isEmpty { overview.order = lanes }
     return overview
   }
 
@@ -375,6 +378,7 @@ struct Overview {
     strip.draw(from: top + annotations.height, on: &canvas)
     if annotations.height == 0, !story.hasFlappingLinks { strip.drawLengths(above: top, on: &canvas) }
     var y = MemberRow(story, time).draw(from: top + annotations.height + strip.height, on: &canvas)
+    y = RoundRows(story, time)?.draw(from: y, on: &canvas) ?? y
     y = CutRow(story: story, order: order, time: time).draw(
       from: y, isUnderStrip: strip.rows > 0, on: &canvas)
     if let phases = Phases(of: story) {

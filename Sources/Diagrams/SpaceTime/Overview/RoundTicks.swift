@@ -14,6 +14,9 @@ struct RoundTicks {
   /// Whether what a cut stops is a cross, as at a wall.
   private var hasCrosses = false
 
+  /// Whether they are of tellings to nodes that know already.
+  private var areOldNews = false
+
   private static let mostLines = 30
   /// So many of equal rounds in a row are drawn before the ticks begin.
   private static let drawnRounds = 2
@@ -23,6 +26,8 @@ struct RoundTicks {
 
   /// None.
   init() { arrows = [] }
+
+  init(ofOldNews tellings: [Arrow]) { (arrows, areOldNews) = (tellings, true) }
 
   init(_ overview: Overview) {
     let story = overview.story
@@ -147,7 +152,8 @@ struct RoundTicks {
         ticked.contains(where: \.isAnswer) || Set(ticked.map(\.type)).count > 1 ? "message" : Legend.words(of: ticked)
       let refused = ticked.count { $0.fate == .lost(.refused) }
       // One that waits is received later than its tick stands.
-      let plain = ticked.contains { $0.wait > .zero } ? "arrived" : look.rawValue
+      let plain =
+        areOldNews ? "to a node that knows already" : ticked.contains { $0.wait > .zero } ? "arrived" : look.rawValue
       let fate = refused == 0 ? plain : refused == ticked.count ? "refused" : "lost or refused"
       let hasLike = lines.contains { $0.isLost && (self.look(of: $0) == .futile) == (look == .futile) }
       let more = look != .received && hasLike ? " more" : ""

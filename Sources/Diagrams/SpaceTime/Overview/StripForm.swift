@@ -28,6 +28,8 @@ struct StripForm {
 
   /// Between the lanes of a duel, whose lines have words in the overview too; in pixels.
   private static let gapOfDuel = 70.0
+  /// Between ribbons, for the lines of a rumor that pass them.
+  private static let gapOfRumor = 30.0
 
   /// - Parameter whole: with the silence at its end.
   init(_ plain: Overview, in whole: DrawnRun) {
@@ -73,6 +75,19 @@ struct StripForm {
       besides: plain.story.endsLeftOut(of: whole), opening: Self.opening(of: plain, isEnlarged: true))
   }
 
+  /// Nil where the run is of no ``Rumor``.
+  init?(rumorOf whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
+    guard let rumor = Rumor(in: whole) else { return nil }
+    overview = Overview(rumor.run, options, canvas).ordered(as: rumor.lanes).ofKeyMessages
+    (story, self.whole, bystanders, zooms, votes) = (overview.story, whole, nil, [], nil)
+    lines = overview.time.withoutFolded(rumor.lines)
+    ticks = RoundTicks(ofOldNews: overview.time.withoutFolded(rumor.repeats))
+    let shown = Set((lines + ticks.arrows).map(\.message))
+    leftOut = Legend.entry(
+      counting: whole.arrows.filter { !shown.contains($0.message) }, of: whole.facts,
+      besides: rumor.run.endsLeftOut(of: whole), opening: "not drawn")
+  }
+
   func scene(_ canvas: Canvas) -> Scene {
     if let alone { return alone.scene(canvas) }
     var canvas = canvas
@@ -91,7 +106,8 @@ struct StripForm {
     let forWords = story.isStormy || story.isGistOfThree ? 12.0 : story.showsIncidents && lanes > 4 ? 7 : 0
     let least = (lanes <= 4 || hasSignsAside ? 40.0 : lanes > 6 ? 30 : 33) + forWords
     let closer = story.showsGist && !zooms.isEmpty ? least : gap
-    let frame = overview.frame(gap: story.followsAcceptor ? Self.gapOfDuel : min(gap, closer), bystanders: bystanders)
+    let own = story.followsAcceptor ? Self.gapOfDuel : story.isRumor && lanes <= 32 ? max(gap, Self.gapOfRumor) : nil
+    let frame = overview.frame(gap: own ?? min(gap, closer), bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsKeyMessages || story.showsDecisive
     var style = overview.style(
       ribbon: Metrics.rightRibbon,

@@ -16,6 +16,24 @@ extension Canvas {
     }
   }
 
+  /// What a row above the lanes is of, at its left.
+  mutating func drawTitle(_ title: String, ofRowAt y: Double, before time: TimeMap) {
+    text(
+      title, size: Metrics.smallSize, color: theme.muted, at: Point(time.start - 8, y + Metrics.stripHeight / 2 + 4),
+      anchor: .end, Tag(.tick))
+  }
+
+  /// A block of a row that says nothing of good or bad, with its words in the middle of `room`.
+  mutating func drawPlainBlock(_ block: Rect, saying words: String?, in room: Rect, style: String) {
+    let area = Path.roundedRect(block, radius: 2)
+    fill(area, theme.panel, Tag(.panel, style: style), in: .band)
+    stroke(area, theme.rule, width: 0.8, Tag(.panel, style: style), in: .band)
+    guard let words else { return }
+    text(
+      words, size: Metrics.labelSize, color: theme.ink, at: Point(room.center.x, room.center.y + 4), anchor: .middle,
+      Tag(.stripText))
+  }
+
   /// Two arms that reach from some `words` to the ends of what these name, and turn down there; nothing where the words are as wide.
   mutating func drawBracket(
     _ along: ClosedRange<Double>, around words: ClosedRange<Double>, at y: Double, style: String

@@ -55,10 +55,7 @@ struct MemberRow {
   /// Draws the row from `y` on and returns the y below; nothing where the same nodes take part all the time.
   func draw(from y: Double, on canvas: inout Canvas) -> Double {
     guard !parts.singles.isEmpty || !parts.crowds.isEmpty else { return y }
-    let theme = canvas.theme
-    canvas.text(
-      Self.title, size: Metrics.smallSize, color: theme.muted,
-      at: Point(time.start - 8, y + Metrics.stripHeight / 2 + 4), anchor: .end, Tag(.tick))
+    canvas.drawTitle(Self.title, ofRowAt: y, before: time)
     for crowd in parts.crowds {
       let band = time.block(crowd.stretch.from, crowd.stretch.to, below: y)
       canvas.drawCrowd(band, words: crowd.words(counting: "configurations"), room: time.unfolded(band))
@@ -66,15 +63,9 @@ struct MemberRow {
     for index in parts.singles {
       let stretch = Self.stretch(index, run)
       let rect = time.block(max(stretch.from, run.from), min(stretch.to, run.to), below: y)
-      let area = Path.roundedRect(rect, radius: 2)
-      canvas.fill(area, theme.panel, Tag(.panel, style: "members"), in: .band)
-      canvas.stroke(area, theme.rule, width: 0.8, Tag(.panel, style: "members"), in: .band)
       let room = time.unfolded(rect)
       let fitting = words(index).first { canvas.width($0, size: Metrics.labelSize) <= room.width - 6 }
-      guard let fitting else { continue }
-      canvas.text(
-        fitting, size: Metrics.labelSize, color: theme.ink, at: Point(room.center.x, room.center.y + 4),
-        anchor: .middle, Tag(.stripText))
+      canvas.drawPlainBlock(rect, saying: fitting, in: room, style: "members")
     }
     return y + Metrics.stripHeight + LeaderStrip.air
   }

@@ -10,7 +10,8 @@ extension DrawnRun {
   func sparing(_ options: FigureOptions) -> DrawnRun {
     var story = self
     if !facts.isImported, !facts.header.isOrder {
-      if options.nodes.isEmpty { story = story.withoutIdleNodes }
+      // That a node hears nothing is news where a rumor goes round.
+      if options.nodes.isEmpty, !spreadsOneItem { story = story.withoutIdleNodes }
       // Among few nodes, any message may be the evidence of a broken rule; among many, all of them hide it.
       story.sparesCrowds = facts.violations.isEmpty || story.nodes.count > 5
       // The members of a group stay together.

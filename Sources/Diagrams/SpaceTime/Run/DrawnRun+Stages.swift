@@ -119,8 +119,8 @@ extension DrawnRun {
     }
   }
 
-  /// Whether a rule is broken, and how far each node has come is why: then all are drawn.
-  private var doStagesExplain: Bool { !facts.violations.isEmpty && facts.liars.isEmpty }
+  /// Whether a rule is broken, and how far each node has come is why; or a bare lane says that its node has not heard: then all are drawn.
+  private var doStagesExplain: Bool { !facts.violations.isEmpty && facts.liars.isEmpty || spreadsOneItem }
 
   /// Those that belong to these key messages: one begins before the plot, or with a line and not after the last remark.
   func stages(among lines: [Arrow]) -> [Stage] {

@@ -12,6 +12,11 @@ extension DrawnRun {
     }
   }
 
+  /// Whether a remark tells that it is lost.
+  func isToldLost(_ arrow: Arrow) -> Bool {
+    arrow.isLost && caption.callouts.contains { $0.tellsLoss && $0.at == arrow.end && $0.node == arrow.target }
+  }
+
   /// "mainly what B hears".
   func viewpoint(of witness: NodeID) -> String {
     let name = timeline.name(witness)

@@ -63,6 +63,8 @@ struct DrawnRun {
   var witness: NodeID?
   /// In a story on the lanes of a few participants, the node that asks them all.
   var hub: NodeID?
+  /// Whether it is drawn as a ``Rumor``.
+  var isRumor = false
   /// Whether it is drawn as a ``Duel``.
   var followsAcceptor = false
   /// Whether it is the part of a run that an ``Abdication`` fills, so that this needs no enlargement.
