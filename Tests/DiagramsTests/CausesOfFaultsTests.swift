@@ -172,8 +172,8 @@ struct CausesOfFaultsTests: SpaceTimeCases {
   }
 
   @Test func `an enlargement has one lane for all that a broadcast fails to reach`() throws {
-    let events = ["at: 350ms, partition: [[etcd-1], [others]]", "at: 600ms, heal: all"]
-    let scene = try scene(ownRun(of: "bully", seed: 4, nodes: 5, seconds: 2, events))
+    let events = ["at: 355ms, partition: [[etcd-2], [others]]", "at: 529ms, heal: all"]
+    let scene = try scene(ownRun(of: "bully", seed: 579, nodes: 5, seconds: 2, events))
     func lanes(in scene: Scene) -> Int { words(in: scene) { $0.kind == .laneName }.count }
     #expect(lanes(in: scene) - lanes(in: overview(of: scene)) == 2 && scene.lintFailures.isEmpty)
   }

@@ -52,7 +52,7 @@ struct GistTests: SpaceTimeCases {
     #expect(bands.count == 2 && bands[1].contains("the last "), "\(bands)")
     for event in run.events where [.crash, .restart].contains(event.kind) && !axis.contains(event.time.microseconds) {
       #expect(
-        event.kind == .restart && bands.last?.hasSuffix(": \(run.name(event.node)) is back") == true, "\(bands)")
+        event.kind == .restart && bands.last?.contains(": \(run.name(event.node)) is back") == true, "\(bands)")
     }
   }
 

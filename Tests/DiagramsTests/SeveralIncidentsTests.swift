@@ -12,7 +12,7 @@ struct SeveralIncidentsTests: SpaceTimeCases {
   @Test func `the round that is enlarged is one without a majority`() throws {
     for seed in Self.seeds {
       let run = try ownRun(seed: seed, nodes: 5, seconds: 3, Self.threeCrashes)
-      let scene = try scene(run)
+      let scene = try scene(run) { $0.orientation = .right }
       let sends = run.events.filter { $0.kind == .send && drawn(in: scene).contains(Int($0.message.index)) }
       #expect(!sends.isEmpty && sends.allSatisfy { $0.time > .milliseconds(980) }, "seed \(seed)")
       #expect(text(.roleWord, in: overview(of: scene)).contains("cannot commit"), "seed \(seed)")

@@ -114,8 +114,12 @@ extension Story {
     let opening = remarks(on: first, after: previous, decay: 0)
     let rest = Array(run.dropFirst())
     if rest.count == 1 { return opening + remarks(on: rest[0], after: first, decay: 4) }
+    let next = facts.elections.first { $0.term > rest[rest.count - 1].term }
+    let isLast = next == facts.elections.last && next?.outcome == .open && isAboutIncidents
     return opening + [
-      Draft(MoreAttempts(elections: rest), at: rest[0].start, node: opener(of: rest[0]), Weight.moreAttempts)
+      Draft(
+        MoreAttempts(elections: rest, open: isLast ? next : nil), at: rest[0].start, node: opener(of: rest[0]),
+        Weight.moreAttempts)
     ]
   }
 

@@ -138,8 +138,8 @@ extension Story {
 
   /// Among many nodes and a few incidents, the time from the crash of a follower to the next fault or heal: that it crashes, its lane says too.
   private func quietStart(of outage: Outage) -> Stretch? {
-    guard needsExplaining, isAboutIncidents, !facts.isImported, outage.isDown, outage.ledTerm == nil,
-      !outage.isFromStart, words.dialect.capabilities.hasVotes, facts.faults.count > 1,
+    guard needsExplaining, hasFewIncidents, !facts.isImported, outage.isDown, outage.ledTerm == nil,
+      !outage.isFromStart, !outage.stretch.isEarlier, words.dialect.capabilities.hasVotes,
       facts.faults.count(where: { $0.from == outage.stretch.from }) == 1
     else { return nil }
     func faults(during outage: Outage) -> Int { facts.faults.count { $0.holds(at: outage.stretch.from) } }

@@ -62,7 +62,8 @@ extension Story {
     let caused = all.filter { $0.from >= trouble }
     let lapse = (headline as? MajorityLost).flatMap { $0.standstill.outages.isEmpty ? nil : $0.standstill.stretch }
     // One that tells of the whole stop too may tell of a time without a majority that is most of that.
-    let isMost = (headline as? MajorityLost)?.cost.map { (lapse?.length ?? .zero) * 2 > $0.stretch.length } ?? false
+    let cost = (headline as? MajorityLost).flatMap { $0.tellsCost(in: words) ? $0.cost : nil }
+    let isMost = cost.map { (lapse?.length ?? .zero) * 2 > $0.stretch.length } ?? false
     let blamed = (headline as? LeaderFalls)?.fall.outage.stretch ?? (isMost ? nil : lapse)
     if let blamed,
       caused.contains(where: { !$0.isOpen && $0.covers(blamed.from) && $0.isWellUnderWay(at: blamed.from) })

@@ -5,13 +5,16 @@ import Timelines
 // What a fault does to a proposer is told by whether it still reaches a quorum.
 
 extension Story {
-  /// Of a whole simulated run in which one quorum does for both phases, and only cuts and crashes stop messages: the nodes that begin ballots. Else none.
+  /// Whether it is a simulated run from its start on, in which one quorum does for both phases of a ballot, and only cuts and crashes stop messages.
+  private var hasPlainBallots: Bool {
+    words.dialect.capabilities.has(.decree) && facts.begin == .zero && !facts.isImported && facts.shown == nil
+      && facts.adversary == nil && majority.isKnown && facts.commitQuorum == majority.size
+      && DropCause.allCases.allSatisfy { $0 == .partition || $0 == .down || facts.messages.lost(to: $0) == 0 }
+  }
+
+  /// Of a whole such run: the nodes that begin ballots. Else none.
   private var proposers: Set<NodeID> {
-    guard words.dialect.capabilities.has(.decree), run.isWhole, !facts.isImported, facts.shown == nil,
-      facts.adversary == nil, majority.isKnown, facts.commitQuorum == majority.size,
-      DropCause.allCases.allSatisfy({ [.partition, .down].contains($0) || facts.messages.lost(to: $0) == 0 })
-    else { return [] }
-    return Set(facts.elections.flatMap(\.candidates))
+    hasPlainBallots && run.isWhole ? Set(facts.elections.flatMap(\.candidates)) : []
   }
 
   var onlyProposer: NodeID? { proposers.count == 1 ? proposers.first : nil }
@@ -29,14 +32,15 @@ extension Story {
       ? ProposersApart(cut: cut, decision: decision, own: own, rival: other) : nil
   }
 
-  /// Whom the only proposer reaches as a cut begins, if it is running then, has begun, and nothing is decided yet.
+  /// Whom the only node that has proposed so far reaches as the first cut begins, if that parts all nodes, none is down, and nothing is decided yet.
   func predicament(at cut: Cut) -> Predicament? {
     let start = cut.stretch.from
-    guard let proposer = onlyProposer, !cut.oneWay, facts.elections[0].start <= start,
-      start < facts.decided.first?.at ?? .never, case let company = Company(of: proposer, at: start, in: facts),
-      !company.nodes.isEmpty
+    let begun = Set(facts.elections.filter { $0.start <= start }.flatMap(\.candidates))
+    guard hasPlainBallots, begun.count == 1, let proposer = begun.first, !cut.oneWay, facts.cuts.first == cut,
+      cut.isComplete(among: facts.nodes.count), !facts.outages.contains(where: { $0.stretch.holds(at: start) }),
+      start < facts.decided.first?.at ?? .never
     else { return nil }
-    return Predicament(company: company, majority: majority)
+    return predicament(of: proposer, at: start)
   }
 
   /// The lesson of a run with one value, whose only trouble is one cut of all nodes, or crashes of others than its proposer; nil where

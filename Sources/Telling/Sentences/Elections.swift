@@ -303,10 +303,13 @@ struct Wins: RemarkOnMessage {
 /// "Three attempts from here on, t3 to t5, and no majority."
 struct MoreAttempts: Remark {
   let elections: [Election]
+  /// The next one, where the run ends amid it: a reader counts its pills too.
+  var open: Election?
 
   func told(in words: Wording) -> Prose {
     let attempts = Wording.capitalised(Wording.count(elections.count, "attempt"))
-    return say("", attempts, " from here on, \(words.terms(elections.map(\.term))), and no majority.")
+    let rest = open.map { "; \(words.term($0.term)) is still open at the end" } ?? ""
+    return say("", attempts, " from here on, \(words.terms(elections.map(\.term))), and no majority\(rest).")
   }
 }
 

@@ -38,12 +38,12 @@ struct NetworkCut: Remark {
     let text =
       cut.oneWay
       ? " Nothing from \(who) reaches \(whom)."
-      : " \(parting(words))\(isLeaderless && lapse == nil ? ", with no \(words.leader.one)" : "")."
+      : " \(parting(words))\(predicament.map { ", " + $0.told(in: words) } ?? "")\(isLeaderless && lapse == nil ? ", with no \(words.leader.one)" : "")."
     return say("", words.opening(of: cut, place), text + consequence(words))
   }
 
   private func consequence(_ words: Wording) -> String {
-    lapse == nil ? predicament.map { " " + $0.told(in: words) } ?? "" : " No node reaches a \(words.majority) now."
+    lapse == nil ? "" : " No node reaches a \(words.majority) now."
   }
 
   /// Of two sides that have all nodes, and too many or too long names for a list: a picture may have no wall to tell who is where.

@@ -20,6 +20,11 @@ struct MajorityLost: Headline {
 
   func title(in words: Wording) -> String? { longTitle(in: words) }
 
+  /// Whether its title has room for the time without writes.
+  func tellsCost(in words: Wording) -> Bool {
+    title(in: words).map { !lapses(in: words, cut: "the network cut").contains($0) } ?? false
+  }
+
   /// The outages of which its words tell, where they are few enough to have a remark each.
   var named: [Outage] {
     standstill.outages.count <= 2 && standstill.outages.allSatisfy { $0.stretch.to >= standstill.stretch.to }

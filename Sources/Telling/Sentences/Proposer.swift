@@ -2,7 +2,7 @@ import Dialects
 import Facts
 import Timelines
 
-/// "A reaches only two of seven: no quorum", "A still reaches three of five, a quorum."
+/// After what a cut parts: "so A reaches only two of seven: no quorum", "but A still reaches three of five, a quorum".
 struct Predicament: Sentence {
   /// Of a proposer.
   let company: Company
@@ -11,9 +11,9 @@ struct Predicament: Sentence {
   var hasQuorum: Bool { company.nodes.count >= majority.size }
 
   func told(in words: Wording) -> String {
-    let (name, share) = (words.opening([company.node]), words.share(company.nodes.count, of: majority))
-    if hasQuorum { return "\(name) still reaches \(share), a quorum." }
-    return "\(name) \(company.nodes.count == 1 ? "is alone" : "reaches only \(share)"): no quorum."
+    let (name, share) = (words.name(company.node), words.share(company.nodes.count, of: majority))
+    if hasQuorum { return "but \(name) still reaches \(share), a quorum" }
+    return "so \(name) \(company.nodes.count == 1 ? "is alone" : "reaches only \(share)"): no quorum"
   }
 }
 

@@ -119,7 +119,6 @@ extension TimeMap {
     let worthwhile = (0...min(pauses.count, Self.mostTears)).last { count in
       guard count > 0, room(count) >= length / 4 else { return false }
       let shortest = (pauses[count - 1].to - pauses[count - 1].from).microseconds
-      if shortest < leastPause { return false }
       // After the last event nothing is lost by a tear.
       if count == 1, rest(without: 1) < total / 2, pauses[0].to == story.to, story.isSilent(after: pauses[0].from) {
         return true
@@ -142,7 +141,8 @@ extension TimeMap {
       {
         return true
       }
-      return rest(without: count) <= total / 6 && shortest / (count <= 3 ? 3 : 4) >= rest(without: count)
+      return shortest >= leastPause && rest(without: count) <= total / 6
+        && shortest / (count <= 3 ? 3 : 4) >= rest(without: count)
     }
     func scale(_ count: Int) -> Double { room(count) / Double(rest(without: count)) }
     let count = story.isChronicle ? Self.tears(in: story, of: pauses.count, scale: scale) : worthwhile
