@@ -87,6 +87,27 @@ struct RumorTests: SpaceTimeCases {
     }
   }
 
+  @Test func `copies and losses leave the tree whole, and every lost push is seen`() throws {
+    for seed in 0..<6 as Range<UInt64> {
+      let run = try run("gossip-push", seed: seed, ["nodes": "12", "loss": "30%", "duplication": "30%"])
+      let scene = try scene(run)
+      #expect(firstTellings(in: run).isSubset(of: drawn(in: scene)) && scene.lintFailures.isEmpty, "seed \(seed)")
+      #expect(scene.items.contains { $0.tag.style == "round lost" }, "seed \(seed)")
+    }
+  }
+
+  @Test func `a node that may have forgotten is not said to know`() throws {
+    let events = "{at: 120ms, crash: A}, {at: 240ms, restart: A}"
+    let scene = try scene(rumor("push", seed: 0, settings: ", flaws: forgetsItems", events: events))
+    #expect(ribbons(of: "probing", in: scene).isEmpty)
+  }
+
+  @Test func `a node that hears seconds after the others does not take their room`() throws {
+    let events = "{at: 0ms, crash: D}, {at: 3500ms, restart: D}"
+    let scene = try scene(rumor("push", seed: 0, events: events))
+    #expect(scene.items.contains { $0.tag.kind == .fold } && scene.lintFailures.isEmpty)
+  }
+
   @Test func `all messages are there for whoever asks`() throws {
     let run = try rumor("push", seed: 0)
     #expect(drawn(in: try scene(run) { $0.gist = false }).count > firstTellings(in: run).count)

@@ -14,7 +14,7 @@ struct RoundTicks {
   /// Whether what a cut stops is a cross, as at a wall.
   private var hasCrosses = false
 
-  /// Whether they are of tellings to nodes that know already.
+  /// Whether those that arrive are tellings to nodes that know already.
   private var areOldNews = false
 
   private static let mostLines = 30
@@ -153,7 +153,8 @@ struct RoundTicks {
       let refused = ticked.count { $0.fate == .lost(.refused) }
       // One that waits is received later than its tick stands.
       let plain =
-        areOldNews ? "to a node that knows already" : ticked.contains { $0.wait > .zero } ? "arrived" : look.rawValue
+        areOldNews && look == .received
+        ? "to a node that knows already" : ticked.contains { $0.wait > .zero } ? "arrived" : look.rawValue
       let fate = refused == 0 ? plain : refused == ticked.count ? "refused" : "lost or refused"
       let hasLike = lines.contains { $0.isLost && (self.look(of: $0) == .futile) == (look == .futile) }
       let more = look != .received && hasLike ? " more" : ""

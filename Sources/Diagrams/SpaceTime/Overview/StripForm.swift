@@ -30,6 +30,8 @@ struct StripForm {
   private static let gapOfDuel = 70.0
   /// Between ribbons, for the lines of a rumor that pass them.
   private static let gapOfRumor = 30.0
+  /// The pixels by which a telling has to advance, if its plot is to stay untorn.
+  private static let leastSlantOfRumor = 10.0
 
   /// - Parameter whole: with the silence at its end.
   init(_ plain: Overview, in whole: DrawnRun) {
@@ -78,14 +80,17 @@ struct StripForm {
   /// Nil where the run is of no ``Rumor``.
   init?(rumorOf whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
     guard let rumor = Rumor(in: whole) else { return nil }
-    overview = Overview(rumor.run, options, canvas).ordered(as: rumor.lanes).ofKeyMessages
+    let plain = Overview(rumor.run, options, canvas).ordered(as: rumor.lanes).ofKeyMessages
+    // A node that hears long after all others would leave them no room.
+    let isCramped = plain.slant < Self.leastSlantOfRumor
+    overview = (isCramped ? plain.torn(between: rumor.lines) : nil) ?? plain
     (story, self.whole, bystanders, zooms, votes) = (overview.story, whole, nil, [], nil)
     lines = overview.time.withoutFolded(rumor.lines)
-    ticks = RoundTicks(ofOldNews: overview.time.withoutFolded(rumor.repeats))
-    let shown = Set((lines + ticks.arrows).map(\.message))
+    ticks = RoundTicks(ofOldNews: rumor.ticked.filter { [time = overview.time] in !time.isFolded($0.landing) })
+    let (shown, last) = (Set((lines + ticks.arrows).map(\.message)), overview.time.windows.last?.to ?? whole.to)
     leftOut = Legend.entry(
       counting: whole.arrows.filter { !shown.contains($0.message) }, of: whole.facts,
-      besides: rumor.run.endsLeftOut(of: whole), opening: "not drawn")
+      besides: last < whole.to ? ["the last \(whole.to - last)"] : [], opening: "not drawn")
   }
 
   func scene(_ canvas: Canvas) -> Scene {

@@ -23,9 +23,11 @@ struct RoundRows {
     }
   }
 
-  /// Draws them from `y` on and returns the y below.
+  /// Draws them from `y` on and returns the y below; nothing where their numbers have no room.
   func draw(from y: Double, on canvas: inout Canvas) -> Double {
     let rows = [("round", Array(1...rounds.count)), ("informed", rounds.map(\.known))]
+    let room = time.block(rounds[0].stretch.lowerBound, rounds[0].stretch.upperBound, below: y).width - 1
+    guard rows.flatMap(\.1).allSatisfy({ canvas.width("\($0)", size: Metrics.labelSize) <= room }) else { return y }
     for (row, (title, numbers)) in rows.enumerated() {
       let blocks = rounds.map { time.block($0.stretch.lowerBound, $0.stretch.upperBound, row: row, below: y) }
       canvas.drawTitle(title, ofRowAt: blocks[0].minY, before: time)

@@ -17,7 +17,11 @@ extension DrawnRun {
     var story = self
     // Where clocks are read, their readings need the room beside the lanes.
     let hasReadings = facts.milestones.contains { dialect.milestones[$0.rank].isReading && isMarked($0) }
-    let own = mixesCommands || hasReadings ? [] : Stage.all(in: facts, upTo: Self.mostStages * timeline.nodes.count)
+    // A node with a flaw may forget what it has heard.
+    let mayForget = !facts.flaws.isEmpty && !facts.spreads.isEmpty && facts.liars.isEmpty && !facts.outages.isEmpty
+    let own =
+      mixesCommands || hasReadings || mayForget
+      ? [] : Stage.all(in: facts, upTo: Self.mostStages * timeline.nodes.count)
     story.stages = (own + quorumsOfRead + learners + (own.isEmpty ? [] : firstCamp)).filter { !isLiar($0.node) }
     return story
   }
