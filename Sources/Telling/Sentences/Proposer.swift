@@ -13,7 +13,7 @@ struct Predicament: Sentence {
   func told(in words: Wording) -> String {
     let (name, share) = (words.name(company.node), words.share(company.nodes.count, of: majority))
     if hasQuorum { return "but \(name) still reaches \(share), a quorum" }
-    return "so \(name) \(company.nodes.count == 1 ? "is alone" : "reaches only \(share)"): no quorum"
+    return company.nodes.count == 1 ? "so \(name) has no quorum" : "so \(name) reaches only \(share): no quorum"
   }
 }
 

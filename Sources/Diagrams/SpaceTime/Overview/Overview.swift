@@ -26,7 +26,8 @@ struct Overview {
     order = story.isChronicle && options.nodes.isEmpty ? LaneOrder.enclosing(story.facts.cuts, arranged) : arranged
     let isBurst = story.hasBurstOfRequests
     signs = SignRows(story, hasClients: !isBurst)
-    let start = RightFrame.plotStart(story, canvas, titles: signs.titles + (isBurst ? [ClientRow.title] : []))
+    let titles = signs.titles + (isBurst ? [ClientRow.title] : []) + (story.isRumor ? RoundRows.titles : [])
+    let start = RightFrame.plotStart(story, canvas, titles: titles)
     let length = options.width - Metrics.rightEnd - start
     let marked = options.annotations.map(\.at)
     // The waits of an abdication are what its picture is about.

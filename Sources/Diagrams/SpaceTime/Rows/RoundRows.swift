@@ -4,6 +4,7 @@ import Timelines
 
 /// The rows above a ``Rumor`` that goes in rounds: their numbers, and how many nodes know after each.
 struct RoundRows {
+  static let titles = ["round", "informed"]
   private let time: TimeMap
   private let rounds: [(stretch: ClosedRange<Instant>, known: Int)]
 
@@ -25,7 +26,7 @@ struct RoundRows {
 
   /// Draws them from `y` on and returns the y below; nothing where their numbers have no room.
   func draw(from y: Double, on canvas: inout Canvas) -> Double {
-    let rows = [("round", Array(1...rounds.count)), ("informed", rounds.map(\.known))]
+    let rows = Array(zip(Self.titles, [Array(1...rounds.count), rounds.map(\.known)]))
     let room = time.block(rounds[0].stretch.lowerBound, rounds[0].stretch.upperBound, below: y).width - 1
     guard rows.flatMap(\.1).allSatisfy({ canvas.width("\($0)", size: Metrics.labelSize) <= room }) else { return y }
     for (row, (title, numbers)) in rows.enumerated() {
