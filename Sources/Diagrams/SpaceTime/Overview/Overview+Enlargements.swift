@@ -37,8 +37,9 @@ extension Overview {
 
   /// Those with a ribbon, a sign, a remark or an end of one of `arrows`. Of those for which a broadcast that dies at a cut was meant, one is enough.
   private func lanes(neededFor arrows: [Arrow], in part: DrawnRun) -> [NodeID] {
-    let stopped = arrows.filter { $0.fate == .lost(.partition) }
-    let ends = arrows.map(\.source) + arrows.filter { $0.fate != .lost(.partition) }.map(\.target)
+    // Where nobody leads, a remark may count those who are asked in vain.
+    let stopped = arrows.filter { $0.fate == .lost(.partition) && part.facts.hasRoles }
+    let ends = arrows.map(\.source) + arrows.filter { !stopped.contains($0) }.map(\.target)
     let busy = part.lanes(among: order, with: Set(ends + part.told.compactMap(\.node)))
     let behind = Dictionary(grouping: stopped, by: \.departure).values.compactMap { fan in
       fan.contains { busy.contains($0.target) }
