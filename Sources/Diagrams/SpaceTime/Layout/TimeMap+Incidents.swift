@@ -6,6 +6,7 @@ import Timelines
 
 extension TimeMap {
   private static let mostTears = 5
+  /// Of a leader's, between incidents that have room for their words.
   private static let leastRoundsInTear: Int64 = 6
   /// What is drawn of the routine on either side of a tear, at least, in pixels.
   private static let leastContext = 26.0

@@ -35,7 +35,8 @@ extension Overview {
       start: time.start, width: options.width)?.seen(by: chains)
   }
 
-  /// Those with a ribbon, a sign, a remark or an end of one of `arrows`. Of those for which a broadcast that dies at a cut was meant, one is enough.
+  /// Those with a ribbon, a sign, a remark or an end of one of `arrows`. Where somebody leads, one is enough of those for whom a
+  /// broadcast that dies at a cut was meant.
   private func lanes(neededFor arrows: [Arrow], in part: DrawnRun) -> [NodeID] {
     // Where nobody leads, a remark may count those who are asked in vain.
     let stopped = arrows.filter { $0.fate == .lost(.partition) && part.facts.hasRoles }

@@ -68,20 +68,20 @@ struct RightFrame {
     time = TimeMap(plan, start: start, length: length, largestShare: 0.2)
   }
 
-  /// Either end of a cut, a client that is turned away, or a proposer that gives up, far from all else, would be a sliver between two tears. It goes into one tear,
-  /// whose words tell of the cut; the overview shows both. The request whose answer the headline is about stays.
+  /// Either end of a cut, a client that is turned away, or a proposer that gives up, far from all else, would be a sliver between two tears.
+  /// It goes into one tear, whose words tell of the cut; the overview shows both. The request whose answer the headline is about stays.
   private static func withoutSlivers(_ instants: [Instant], in story: DrawnRun, _ arrows: [Arrow]) -> [Instant] {
     let clients = story.localEvents.filter { $0.event.kind == .request || $0.event.kind == .response }.map(\.event.time)
     let headed = story.facts.requests.filter { $0.answered != nil && $0.answered?.at == story.caption.focus }
     let ends = story.facts.cuts.flatMap { [$0.stretch.from, $0.stretch.to] }
-    let surrenders = story.localEvents.map(\.event).filter {
+    let ofBallots = story.dialect.capabilities.has(.decree) ? story.localEvents.map(\.event) : []
+    let surrenders = ofBallots.filter {
       $0.kind == .state && $0.role == .follower && $0.time > story.from && !story.isFault(at: $0.time)
-        && !arrows.map(\.end).contains($0.time)
-    }.map(\.time)
+    }
     let minor = Set(ends + clients)
       .subtracting(headed.filter { $0.attempts.count == 1 }.map(\.at))
       .subtracting(story.changes.filter { !ends.contains($0) })
-      .union(story.dialect.capabilities.has(.decree) ? surrenders : [])
+      .union(surrenders.map(\.time))
       .subtracting(arrows.flatMap { [$0.start, $0.end] })
     let (others, reach) = (instants.filter { !minor.contains($0) }, story.typicalLatency * 2)
     return instants.filter { instant in
@@ -167,7 +167,7 @@ struct RightFrame {
   /// Below a lane with a word under its name: in less, that word would seem to belong to the next name.
   private static let roomForTitle = 42.0
 
-  /// Nil too where lanes stand too close for any.
+  /// Nil for a node like the others, and where lanes stand too close for a title.
   private func title(of node: NodeID) -> LaneTitle? {
     LaneTitle(of: node, in: story).flatMap { gap >= ($0.isWarning ? 24 : 30) ? $0 : nil }
   }

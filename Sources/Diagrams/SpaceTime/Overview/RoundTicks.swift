@@ -27,6 +27,7 @@ struct RoundTicks {
   /// None.
   init() { arrows = [] }
 
+  /// Of a ``Rumor``: the tellings that are no lines.
   init(ofOldNews tellings: [Arrow]) { (arrows, areOldNews) = (tellings, true) }
 
   init(_ overview: Overview) {

@@ -30,6 +30,8 @@ struct StripForm {
   private static let gapOfDuel = 70.0
   /// Between ribbons, for the lines of a rumor that pass them.
   private static let gapOfRumor = 30.0
+  /// More lanes that far apart would not fit a page.
+  private static let mostRoomyLanes = 32
   /// The pixels by which a telling has to advance, if its plot is to stay untorn.
   private static let leastSlantOfRumor = 10.0
 
@@ -111,7 +113,9 @@ struct StripForm {
     let forWords = story.isStormy || story.isGistOfThree ? 12.0 : story.showsIncidents && lanes > 4 ? 7 : 0
     let least = (lanes <= 4 || hasSignsAside ? 40.0 : lanes > 6 ? 30 : 33) + forWords
     let closer = story.showsGist && !zooms.isEmpty ? least : gap
-    let own = story.followsAcceptor ? Self.gapOfDuel : story.isRumor && lanes <= 32 ? max(gap, Self.gapOfRumor) : nil
+    let own =
+      story.followsAcceptor
+      ? Self.gapOfDuel : story.isRumor && lanes <= Self.mostRoomyLanes ? max(gap, Self.gapOfRumor) : nil
     let frame = overview.frame(gap: own ?? min(gap, closer), bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsKeyMessages || story.showsDecisive
     var style = overview.style(
