@@ -151,7 +151,8 @@ import Timelines
     let one = others([("B", .stop, .logged)])
     #expect(one.headline == "B stops; A goes on leading")
     #expect(one.subtitle == "Raft, seven nodes; B stops 100 ms in and stays down.")
-    #expect(one.story.contains("100 ms: **B stops**. It is still down at the end."))
+    #expect(
+      one.story == ["100 ms: **B stops**. It is still down at the end. A still reaches six of seven, a majority."])
     let two = others([("B", .stop, .logged), ("C", .stop, .logged)])
     #expect(two.headline == "Two nodes stop; A goes on leading")
     #expect(two.subtitle == "Raft, seven nodes; two stops.")
