@@ -136,7 +136,8 @@ extension Story {
     return drafts
   }
 
-  /// Among many nodes and a few incidents, the time from the crash of a follower to the next fault or heal: that it crashes, its lane says too.
+  /// Among many nodes and a few incidents, the time from the fall of a follower to the next beginning or end of a fault. Where a
+  /// leader keeps its majority that long, the remark says so: that the node falls, its lane says too.
   private func quietStart(of outage: Outage) -> Stretch? {
     guard needsExplaining, hasFewIncidents, !facts.isImported, outage.isDown, outage.ledTerm == nil,
       !outage.isFromStart, !outage.stretch.isEarlier, words.dialect.capabilities.hasVotes,

@@ -17,6 +17,7 @@ extension Story {
     hasPlainBallots && run.isWhole ? Set(facts.elections.flatMap(\.candidates)) : []
   }
 
+  /// Nil where there are several, or the run is no such run.
   var onlyProposer: NodeID? { proposers.count == 1 ? proposers.first : nil }
 
   /// Where the only fault is a cut that stands between two proposers as one of them decides.

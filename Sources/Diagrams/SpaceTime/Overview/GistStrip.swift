@@ -178,8 +178,8 @@ struct GistStrip {
   /// The rounds of a leader without a majority, or the requests of a proposer, that have one lane between them and the wall: that they die
   /// there is why another is elected, or nothing is decided.
   private static func roundsInVain(among arrows: [Arrow], on lanes: [NodeID], _ story: DrawnRun) -> Set<Int> {
-    let hasBallots = story.dialect.capabilities.has(.decree)
-    let futile = arrows.filter { story.isInVain($0) || hasBallots && $0.messageClass == .ask }
+    let decidesOneValue = story.dialect.capabilities.has(.decree)
+    let futile = arrows.filter { story.isInVain($0) || decidesOneValue && $0.messageClass == .ask }
     return story.hasFlappingLinks ? [] : Set(futile.filter { abs(lanes.way(of: $0)) == 2 }.map(\.message))
   }
 

@@ -5,6 +5,7 @@ import Timelines
 extension ZoomWindow {
   /// The ``CausalChains`` of the few remarks in a row that weigh most together with the messages around them; nil where no remark
   /// tells of what several messages bring about, or sets off several, or where that is not what the headline is about.
+  /// What only dies at a cut gives way to the chains of other remarks, or to the rounds that the cut breaks into.
   static func ofChains(in overview: Overview) -> ZoomWindow? {
     let story = overview.story
     guard CausalChains.apply(to: story) else { return nil }

@@ -44,9 +44,9 @@ struct StoryEnds {
       }
       // "E is back" would seem to be so all that time.
       let later = whole.caption.callouts.filter { $0.at > story.to }
-      let isReturn = all.count == 1 && later.count == 1 && whole.isFault(at: later[0].at) && !later[0].standsForOthers
+      let isOneFault = all.count == 1 && later.count == 1 && whole.isFault(at: later[0].at) && !later[0].standsForOthers
       let dated =
-        isReturn
+        isOneFault
         ? ["\(all[0]) at \(Wording(whole.facts).instant(later[0].at, inMilliseconds: true))"] : []
       after =
         (dated + lists.prefix(1)).map { "\(length), not drawn: \($0)" } + lists.map { "\(length): \($0)" }
