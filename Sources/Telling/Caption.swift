@@ -35,10 +35,11 @@ public struct Caption: Hashable, Sendable {
 
   init(_ story: Story) {
     let words = story.words
-    let lesson = story.headline()
-    let remarks = story.remarks(under: lesson.sentence)
-    headline = words.opened(lesson.text)
-    focus = Story.focus(of: lesson.sentence, among: remarks)
+    let heading = story.headline()
+    let lesson = heading.lesson
+    let remarks = story.remarks(under: lesson)
+    headline = words.opened(heading.text)
+    focus = Story.focus(of: lesson, among: remarks)
     isChronicle = story.episodes.chronicle != nil
     (isAboutIncidents, routineRequests) = isChronicle ? (false, []) : (story.hasFewIncidents, story.routineRequests)
     let names = story.facts.sharedName.map(words.told)
@@ -55,8 +56,8 @@ public struct Caption: Hashable, Sendable {
     var brief = summary
     brief.isBrief = true
     briefSubtitle = told(brief)
-    if lesson.sentence is FaultsCost || lesson.sentence is FaultsCostNothing || lesson.sentence is FaultsWeakenLeaders
-      || (lesson.sentence as? TimeWithoutWrites)?.countsFaults == true
+    if lesson is FaultsCost || lesson is FaultsCostNothing || lesson is FaultsWeakenLeaders
+      || (lesson as? TimeWithoutWrites)?.countsFaults == true
     {
       (summary.troubles.outages, summary.troubles.cuts, summary.troubles.isColdStart) = ([], [], false)
       subtitleWithoutFaults = told(summary)
@@ -64,8 +65,8 @@ public struct Caption: Hashable, Sendable {
     callouts = zip(remarks, story.principles(of: remarks, focus: focus)).map { remark, principle in
       var callout = Callout(remark, in: words)
       callout.principle = principle
-      callout.setsScene = story.setsScene(remark, for: lesson.sentence)
-      callout.isAftermath = story.isAftermath(remark, of: lesson.sentence)
+      callout.setsScene = story.setsScene(remark, for: lesson)
+      callout.isAftermath = story.isAftermath(remark, of: lesson)
       callout.tellsVacancy = remark.sentence is LongestVacancy
       callout.tellsLoss =
         remark.sentence is VotesLost || remark.sentence is RequestsLost || remark.sentence is MessageLost
@@ -81,12 +82,12 @@ public struct Caption: Hashable, Sendable {
 
   private static func sayings(of story: Story) -> [Saying] {
     let (words, caption) = (story.words, Caption(story))
-    let headline = story.headline().sentence
+    let heading = story.headline()
     return [
-      Saying(caption.headline, headline, in: words),
+      Saying(caption.headline, heading.sentence, in: words),
       Saying(caption.subtitle, story.summary(), in: words),
     ]
-      + zip(caption.callouts, story.remarks(under: headline)).map {
+      + zip(caption.callouts, story.remarks(under: heading.lesson)).map {
         Saying($0.text.plain, $1.sentence, at: $0.at, in: words)
       }
       + story.account().map { Saying($0.told(in: words), $0, in: words) }

@@ -379,8 +379,16 @@ package struct Wording {
   /// Somebody's remark with a full stop at its end, and a capital at its head unless a name stands there.
   package func sentence(_ remark: String) -> String {
     guard let last = remark.last else { return "" }
-    let isNamed = names.contains { remark.hasPrefix($0) && remark.dropFirst($0.count).first?.isLetter != true }
-    return (isNamed ? remark : Self.capitalised(remark)) + (".!?".contains(last) ? "" : ".")
+    return (beginsWithName(remark) ? remark : Self.capitalised(remark)) + (".!?".contains(last) ? "" : ".")
+  }
+
+  /// A headline as the second part of a sentence: without its capital, unless that is of a name.
+  func continuing(_ headline: String) -> String {
+    beginsWithName(headline) ? headline : headline.prefix(1).lowercased() + headline.dropFirst()
+  }
+
+  private func beginsWithName(_ text: String) -> Bool {
+    names.contains { text.hasPrefix($0) && text.dropFirst($0.count).first?.isLetter != true }
   }
 }
 

@@ -2,9 +2,26 @@ import Dialects
 import Facts
 import Timelines
 
+/// What stands above the picture of a run.
+struct Heading {
+  /// What the run is about; remarks are chosen by that.
+  let lesson: any Headline
+  /// What is said: the lesson, or what the only fault has to do with it.
+  let sentence: any Headline
+  let text: String
+}
+
 extension Story {
-  /// The lesson of the run: the gravest that applies and that some wording brings into one line.
-  func headline() -> (sentence: any Headline, text: String) {
+  func headline() -> Heading {
+    let (lesson, text) = lesson()
+    guard let sentence = besideOnlyFault(lesson), let title = sentence.title(in: words) else {
+      return Heading(lesson: lesson, sentence: lesson, text: text)
+    }
+    return Heading(lesson: lesson, sentence: sentence, text: title)
+  }
+
+  /// The gravest that applies and that some wording brings into one line.
+  private func lesson() -> (sentence: any Headline, text: String) {
     if run.isWhole, facts.shown == nil, let lesson = GivenLesson(of: facts.header) {
       let sentence = AuthorSays(lesson: lesson)
       return (sentence, sentence.wordings(in: words)[0])
@@ -50,8 +67,11 @@ extension Story {
       return (part, part.wordings(in: words)[0])
     }
     if facts.detections.isEmpty, !facts.isImported, facts.dialect.machines.contains(where: \.hasSuspicions) {
-      let calm = NobodySuspected(suspicions: Count("suspicions", 0), outages: facts.outages)
-      return (calm, calm.wordings(in: words)[0])
+      let isOfListener =
+        facts.outages.count == 1 && facts.messages.sent > 0
+        && !facts.timeline.messages.contains { $0.source == facts.outages[0].node }
+      let calm = NobodySuspected(suspicions: Count("suspicions", 0), outages: facts.outages, isOfListener: isOfListener)
+      if let title = calm.title(in: words) { return (calm, title) }
     }
     // Beside a fault, any step of the protocol or answer to a client says more than how many messages there are.
     if !facts.isImported, !facts.faults.isEmpty,
@@ -142,7 +162,7 @@ extension Story {
     case .replication: replication()
     case .plainElection: untoldLead() ?? plainElection()
     case .noLeader: noLeader()
-    case .suspicion: suspicion()
+    case .suspicion: suspicion() ?? lastingSuspicion()
     case .spread: spread()
     case .steadyLeader: steadyLeader() ?? passingLead() ?? leadBesideOutlived()
     }

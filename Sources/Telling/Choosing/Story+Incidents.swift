@@ -78,6 +78,12 @@ extension Story {
       return timeWithoutWrites(all)
     }
     guard run.isWhole else { return headline }
+    // One that is outbid before it can commit anything has not taken over.
+    if let next = (headline as? LeaderFalls)?.fall.next, next.isDeposed, !facts.isImported, !caused.isEmpty,
+      next.stretch.length * 10 < next.stretch.from - caused[0].from
+    {
+      return timeWithoutWrites(all)
+    }
     let split = (headline as? SplitVotes).flatMap { $0.previous == nil ? nil : $0.lost.first?.start }
     let own = (named ?? split).flatMap { time in caused.last { $0.from <= time } }
     if headline is MajorityLost, own?.isOpen == true { return headline }

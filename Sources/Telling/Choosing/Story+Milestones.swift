@@ -62,6 +62,18 @@ extension Story {
     return SuspectsTheRunning(detection: detection, end: step, pause: nil, cut: cut)
   }
 
+  /// Of a whole simulated run whose only fault is a cut that lasts: the first suspicion across it, where nobody takes one back.
+  func lastingSuspicion() -> SuspectsTheRunning? {
+    guard run.isWhole, !facts.isImported, facts.faults.count == 1, let cut = facts.cuts.first, cut.stretch.isOpen,
+      facts.dialect.milestones.contains(where: \.endsSuspicion),
+      !facts.milestones.contains(where: { facts.dialect.milestones[$0.rank].endsSuspicion }),
+      let detection = facts.detections.first(where: {
+        cut.stretch.holds(at: $0.at) && cut.separates($0.suspect, from: $0.node)
+      })
+    else { return nil }
+    return SuspectsTheRunning(detection: detection, end: nil, pause: nil, cut: cut)
+  }
+
   /// Whether it declares a node down that has run all the time, without so much as a pause.
   private func declaresRunningDown(_ milestone: Milestone) -> Bool {
     facts.isWrongVerdict(milestone) && !facts.isImported && facts.begin == .zero

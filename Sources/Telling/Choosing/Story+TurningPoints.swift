@@ -11,6 +11,7 @@ extension Story {
       switch headline {
       case let calm as LeadsThroughout: calm.begins == nil
       case let rivals as StillLeads: rivals.elected == nil
+      case let taken as OfficeTaken: isOfLock && !facts.isImported && (taken.leadership.stretch.from..<facts.end).contains(firstFault)
       case is OneElection:
         !facts.isImported && firstFault > endOfColdStart
           && (run.isWhole || (endOfColdStart - facts.begin) * 10 < run.length)
@@ -80,7 +81,8 @@ extension Story {
     // That it goes on leading would hide that two lead, or that it does so in vain.
     guard facts.overlaps.isEmpty, leader.staleFrom == nil, facts.unwritable.allSatisfy(\.isStartUp),
       facts.anyWeakness == nil,
-      facts.cuts.allSatisfy({ facts.reach(of: leader.node, at: $0.stretch.from).count * 2 > facts.nodes.count })
+      isOfLock
+        || facts.cuts.allSatisfy({ facts.reach(of: leader.node, at: $0.stretch.from).count * 2 > facts.nodes.count })
     else { return nil }
     let outages = facts.outages.filter {
       $0.provenance == .logged && $0.stretch.begins == nil && $0.stretch.ends == nil

@@ -193,7 +193,7 @@ struct Story {
       + violationRemarks()
       + lieRemarks()
     if words.dialect.capabilities.has(.decree) {
-      drafts += ballotRemarks()
+      drafts += ballotRemarks() + remarksOnTurningAway()
     } else {
       drafts =
         startRemarks() + drafts + electionRemarks() + officeRemarks() + leadershipRemarks() + overlapRemarks()

@@ -103,7 +103,7 @@ package struct ConvergenceTelling {
     ofExchanges store: Replication, _ story: Story, _ caption: Caption, enlarging part: ClosedRange<Instant>?
   ) {
     let facts = story.facts
-    let usual = story.headline().sentence
+    let usual = story.headline().lesson
     let reunion = (usual as? SidesReunite)?.reunion ?? (usual as? WritesLost)?.reunion
     let losses = (usual as? WritesLost)?.losses ?? []
     let chief =

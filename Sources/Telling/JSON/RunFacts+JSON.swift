@@ -22,7 +22,7 @@ private struct JSONFacts {
 
   var value: JSONValue {
     let words = story.words
-    let (headline, title) = story.headline()
+    let heading = story.headline()
     let summary = story.summary()
     let account = story.account()
     var members: [(key: String, value: JSONValue)] = [
@@ -49,11 +49,11 @@ private struct JSONFacts {
       ("detections", list(facts.detections)),
       ("notices", list(facts.notices)),
       ("replication", facts.replication?.value(in: facts) ?? .null),
-      ("headline", .string(words.opened(title))),
+      ("headline", .string(words.opened(heading.text))),
       ("subtitle", .string(words.opened(summary.told(in: words)))),
-      ("callouts", .array(story.remarks(under: headline).map(remark))),
+      ("callouts", .array(story.remarks(under: heading.lesson).map(remark))),
       ("alt", .string(words.text(of: account))),
-      ("claims", claims(headline, summary, account)),
+      ("claims", claims(heading.sentence, summary, account)),
     ]
     // A run without stops says nothing of them, as before there were any.
     let stops = facts.outages.filter { $0.kind == .stop }

@@ -58,8 +58,9 @@ package struct PostMortemTelling: Sendable {
   }
 
   private mutating func tell(_ inquiry: Inquiry, in words: Wording) {
-    var headline = inquiry.story.headline().sentence
-    if let own = inquiry.headline(inPlaceOf: headline), let title = own.title(in: words) {
+    let usual = inquiry.story.headline()
+    var headline = usual.sentence
+    if let own = inquiry.headline(inPlaceOf: usual.lesson), let title = own.title(in: words) {
       (headline, caption.headline) = (own, words.opened(title))
     }
     add(headline, as: caption.headline, in: words)

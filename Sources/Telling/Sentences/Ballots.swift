@@ -252,6 +252,12 @@ struct BallotsDecide: Headline {
 
   func wordings(in words: Wording) -> [String] { circumstance(in: words) + plain(in: words) }
 
+  func sequels(in words: Wording) -> [String] {
+    guard decision == nil else { return wordings(in: words).map(words.continuing) }
+    guard let chosen else { return ["nothing is \(words.decide.done) in \(Wording.count(ballots.count, words.era))"] }
+    return ["\(words.value(chosen.value)) is chosen\(words.era("in", chosen.term)), but nobody knows it"]
+  }
+
   private func circumstance(in words: Wording) -> [String] {
     let count = Wording.count(ballots.count, words.era)
     if let chosen {

@@ -281,10 +281,15 @@ struct HonestAgree: Remark {
 struct NobodySuspected: Headline {
   let suspicions: Count
   let outages: [Outage]
+  /// Whether there is one, of a node that never sends anything.
+  let isOfListener: Bool
 
   func wordings(in words: Wording) -> [String] {
     let despite = outages.isEmpty ? "" : ", in spite of \(Wording.count(outages.count, "outage"))"
-    return ["No node is suspected \(words.byTheEnd)\(despite)"]
+    let unnoticed = outages.prefix(isOfListener ? 1 : 0).map {
+      "\(words.name($0.node)) \(words.falls($0)) unnoticed: it only listens"
+    }
+    return unnoticed + ["No node is suspected \(words.byTheEnd)\(despite)"]
   }
 }
 

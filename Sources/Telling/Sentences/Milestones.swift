@@ -76,8 +76,8 @@ struct DeclaresRunningDown: Headline {
 /// "Behind a cut, B wrongly suspects A for 533 ms", "A pauses, and B suspects it for 120 ms".
 struct SuspectsTheRunning: Headline {
   let detection: Detection
-  /// The step that takes the suspicion back.
-  let end: Milestone
+  /// The step that takes the suspicion back; nil where none does.
+  let end: Milestone?
   /// Of the suspect, as it comes to be suspected.
   let pause: Outage?
   /// Between the two, at that instant.
@@ -85,7 +85,7 @@ struct SuspectsTheRunning: Headline {
 
   func wordings(in words: Wording) -> [String] {
     let (watcher, suspect) = (words.name(detection.node), words.name(detection.suspect))
-    let (verb, length) = (words.verb(of: detection), "for \(end.at - detection.at)")
+    let (verb, length) = (words.verb(of: detection), end.map { "for \($0.at - detection.at)" } ?? "to the end")
     if let pause {
       let state = pause.stretch.isEarlier ? "is paused" : "pauses"
       return [

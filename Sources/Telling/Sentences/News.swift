@@ -115,6 +115,9 @@ struct NoneDecides: Headline {
     let fate = messages.lost(to: .byzantine) == lost ? "withheld" : "lost"
     return lost == 0 ? [plain] : ["\(plain); \(Wording.count(lost, "message")) \(fate)", plain]
   }
+
+  /// The fault says more than the count of losses.
+  func sequels(in words: Wording) -> [String] { wordings(in: words).suffix(1).map(words.continuing) }
 }
 
 /// "None of four items reaches every node", "All three items reach every node."

@@ -30,6 +30,11 @@ struct OfficeEmpty: Headline {
       "No \(words.leader.one) \(when)",
     ]
   }
+
+  /// The fault says more than the count of losses.
+  func sequels(in words: Wording) -> [String] {
+    wordings(in: words).suffix(messages == nil ? .max : 1).map(words.continuing)
+  }
 }
 
 /// "B is primary of view 2, after at least 92 ms without one."

@@ -30,6 +30,8 @@ protocol Headline: Sentence {
   func wordings(in words: Wording) -> [String]
   /// The wording that fits in one line; nil when none does.
   func title(in words: Wording) -> String?
+  /// The wordings as they go on after a fault is named: "A crashes; …".
+  func sequels(in words: Wording) -> [String]
 }
 
 /// How many letters a title may have.
@@ -47,6 +49,8 @@ extension Headline {
     let wordings = wordings(in: words)
     return wordings.first { $0.count <= TitleLength.comfort } ?? wordings.first { $0.count <= TitleLength.limit }
   }
+
+  func sequels(in words: Wording) -> [String] { wordings(in: words).map(words.continuing) }
 
   /// The title of a headline whose last words are worth a long line.
   func longTitle(in words: Wording) -> String? {

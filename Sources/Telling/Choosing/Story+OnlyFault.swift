@@ -1,0 +1,65 @@
+import Dialects
+import Facts
+import Timelines
+
+// Where nobody votes for a leader, a lesson is what the protocol does. Who has written one fault into a run looks for that in its headline.
+
+extension Story {
+  /// The headline that says what the only fault of a whole simulated run has to do with `lesson`; nil where that says so itself, or comes
+  /// about before the fault.
+  func besideOnlyFault(_ lesson: any Headline) -> (any Headline)? {
+    guard run.isWhole, facts.shown == nil, !facts.isImported, facts.liars.isEmpty, facts.adversary == nil,
+      !facts.keepsLog || hasOffices, facts.cuts.allSatisfy({ $0.lost > 0 }), let fault = OnlyFault(of: facts),
+      let outcome = outcome(of: lesson)
+    else { return nil }
+    let isOfStruck = outcome.actor.map(fault.struck.contains) == true
+    // Why a node may decide, or count as a member again, is what its protocol is about.
+    let keepsReason =
+      lesson is TakesStep && (facts.keepsLog || facts.tellsOfDecisions && !facts.dialect.capabilities.has(.registers))
+    // So is what others do in place of the node that is struck: it weighs more than how long that one takes.
+    var ways: [(any Headline)?] =
+      keepsReason && !isOfStruck ? [] : [answer(awaiting: fault), decision(awaiting: fault)]
+    if fault.stretch.from <= outcome.at, (lesson as? DecideBy)?.decision.nodes.count != facts.nodes.count {
+      ways.append(
+        AfterFault(fault: fault, lesson: lesson, deedOfStruck: isOfStruck ? outcome.at : nil, keepsReason: keepsReason))
+    }
+    return ways.compactMap(\.self).first { $0.title(in: words) != nil }
+  }
+
+  /// Of a lesson that names no fault: when it comes about, and the node with whose deed its words begin.
+  private func outcome(of lesson: any Headline) -> (at: Instant, actor: NodeID?)? {
+    switch lesson {
+    case let step as TakesStep: (step.milestone.at, step.milestone.node)
+    case let passed as OfficePassed where passed.outage == nil: (passed.old.stretch.to, passed.old.node)
+    case let taken as OfficeTaken: (taken.leadership.stretch.from, taken.leadership.node)
+    case let shared as OfficeShared: (shared.shared.stretch.from, nil)
+    case let empty as OfficeEmpty: (empty.vacancy.stretch.isOpen ? facts.end : empty.vacancy.stretch.from, nil)
+    case let decide as DecideBy where decide.fallen.isEmpty || decide.tosses != nil: (decide.decision.stretch.to, nil)
+    case let ballots as BallotsDecide where ballots.suspicion == nil && !ballots.isDuel:
+      (ballots.decision?.at ?? facts.end, nil)
+    case let hashes as HashesFind: (hashes.exchange.stretch.from, nil)
+    case is RequestsServed: facts.requests.last.map { ($0.answered?.at ?? facts.end, nil) }
+    case is NoneDecides, is DecisionUnheard: (facts.end, nil)
+    default: nil
+    }
+  }
+
+  /// Where the only request is with a node that the fault strikes for half of its wait at least, and is served after that.
+  private func answer(awaiting fault: OnlyFault) -> AnswerAwaitsRelief? {
+    guard facts.requests.count == 1, let request = facts.requests.first, request.succeeded, request.attempts.count == 1,
+      let answer = request.answered, fault.struck.contains(answer.node), !fault.stretch.isOpen,
+      fault.stretch.to <= answer.at,
+      (fault.stretch.to - max(fault.stretch.from, request.arrival)) * 2 > answer.at - request.arrival
+    else { return nil }
+    return AnswerAwaitsRelief(fault: fault, request: request, answer: answer)
+  }
+
+  /// Where all decide alike, and just those that the fault strikes do so when it is over.
+  private func decision(awaiting fault: OnlyFault) -> DecisionAwaitsRelief? {
+    guard facts.decisions.count == 1, let decision = facts.decisions.first, decision.nodes.count == facts.nodes.count,
+      !fault.stretch.isOpen, !fault.struck.isEmpty
+    else { return nil }
+    let late = zip(decision.nodes, decision.hearings).filter { $1 >= fault.stretch.to }.map(\.0)
+    return late.sorted() == fault.struck ? DecisionAwaitsRelief(fault: fault, decision: decision) : nil
+  }
+}
