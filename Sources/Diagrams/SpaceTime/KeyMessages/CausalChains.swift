@@ -270,7 +270,9 @@ struct CausalChains {
         Array(nearestFirst(step).prefix(1)), knotsEach: cause == nil ? 3 : 0, upTo: (cause == nil ? 2 : 1) * Self.crowd)
     }
     complete(&choice)
-    choice.offer(choice.firstAtWall(on: lanes, in: story), knotsEach: 3)
+    if let line = StoppedLines(among: choice.left, on: lanes, of: story).first(beside: choice.kept) {
+      choice.offer([line], knotsEach: 3)
+    }
     if story.keepsEnds { goOn(&choice, to: changes) }
     choice.left.formUnion(choice.kept.filter(isSurplus))
     return choice.kept.count < 3 || choice.left.isEmpty ? nil : arrows.filter { !choice.left.contains($0) }
@@ -417,15 +419,4 @@ private struct Choice {
 
   func hasLine(from step: NodeStep) -> Bool { kept.contains { $0.departure == step } }
 
-  /// Where no line dies at a cut: the first that does between two neighbours, of a broadcast that is drawn if there is one. A wall would else seem to stop nothing.
-  func firstAtWall(on lanes: [NodeID], in story: DrawnRun) -> [Arrow] {
-    guard !kept.contains(where: { $0.fate == .lost(.partition) }) else { return [] }
-    func rank(_ arrow: Arrow) -> (Int, Instant, Int) {
-      (hasLine(from: arrow.departure) ? 0 : 1, arrow.start, arrow.message)
-    }
-    let stopped = left.filter {
-      $0.fate == .lost(.partition) && abs(lanes.way(of: $0)) == 1 && !story.isStoppedWithoutWall($0, among: lanes)
-    }
-    return [stopped.min { rank($0) < rank($1) }].compactMap(\.self)
-  }
 }

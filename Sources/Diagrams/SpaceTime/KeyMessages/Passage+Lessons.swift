@@ -12,20 +12,6 @@ extension DrawnRun {
       && Set(facts.elections.flatMap(\.candidates)).count == 2
   }
 
-  /// Of each step of each ballot that a wall stops, the shortest line, if it passes two lanes at most.
-  /// That these die is why a proposer has no quorum, or why others do not hear of its decision.
-  func firstOfBallotsAtWalls(among arrows: [Arrow], on lanes: [NodeID]) -> [Arrow] {
-    guard dialect.capabilities.has(.decree) else { return [] }
-    let stopped = arrows.filter {
-      $0.fate == .lost(.partition) && (1...3).contains(abs(lanes.way(of: $0)))
-        && !isStoppedWithoutWall($0, among: lanes)
-    }
-    return stopped.filter { line in
-      let step = stopped.filter { $0.type == line.type && $0.term == line.term }
-      return line == step.min { abs(lanes.way(of: $0)) < abs(lanes.way(of: $1)) }
-    }
-  }
-
   /// Right before a rival that has not heard of the decision begins one more ballot, which no headline counts; never where that leaves the
   /// sign at `instant` no room.
   func endOfDuel(after instant: Instant) -> Instant {

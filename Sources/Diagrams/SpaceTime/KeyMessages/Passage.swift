@@ -283,7 +283,7 @@ struct Passage {
   func laid(on lanes: [NodeID], in overview: Overview) -> Passage {
     let story = overview.story
     let (essentials, withoutFallen) = (essentials(in: story), story.roundWithoutFallen)
-    let walled = story.firstOfBallotsAtWalls(among: arrows, on: lanes)
+    let walled = StoppedLines(among: arrows, on: lanes, of: story).firstOfBallots
     var passage = self
     passage.arrows.removeAll { arrow in
       if arrow == stray {

@@ -81,7 +81,8 @@ struct GistStrip {
     let rounds = zooms.isEmpty && !hasOnlyRounds || !losses.isEmpty ? nil : heard.lines(on: lanes, of: overview)
     // In a row of crosses, and beside the other lines of its round, one that dies at the very end of a wall would be missed.
     let crossed = Set(key.filter { $0.fate == .lost(.partition) && $0.messageClass == .append }.map(\.source))
-    let stopped = rounds == nil ? [] : Self.firstAtWalls(between, on: lanes, overview.time, passing: [])
+    let stopped =
+      rounds == nil ? [] : StoppedLines(among: between, on: lanes, of: overview.story).firstOfEach(on: overview.time)
     let atEnds = between.filter { [overview] in
       stopped.contains($0.message) && $0.messageClass == .append && !drawn.contains($0.message)
         && crossed.contains($0.source) && overview.meetsEndOfWall($0) && !overview.runsAmongClients($0, on: lanes)
@@ -112,8 +113,8 @@ struct GistStrip {
     of gist: Gist, among arrows: [Arrow], on lanes: [NodeID], _ overview: Overview, above zooms: [ZoomPanel]
   ) -> [Arrow] {
     let kept = Set(gist.arrows.map(\.message))
-    let stopped = firstAtWalls(
-      arrows, on: lanes, overview.time,
+    let stopped = StoppedLines(among: arrows, on: lanes, of: overview.story).firstOfEach(
+      on: overview.time,
       passing: zooms.isEmpty ? kept : roundsInVain(among: arrows, on: lanes, overview.story))
     guard !zooms.isEmpty else {
       return arrows.filter { ($0.fate == .lost(.partition) ? stopped : kept).contains($0.message) }
@@ -211,26 +212,6 @@ struct GistStrip {
 
   /// In pixels: the crosses of rounds that are closer together are a fringe on the wall.
   private static let narrowestComb = 16.0
-
-  /// Of the messages of each broadcast that a cut stops, the one to the nearest lane on either side: it speaks for the others.
-  ///
-  /// - Parameter passing: the messages that may pass other lanes on their way to the cut.
-  static func firstAtWalls(_ arrows: [Arrow], on lanes: [NodeID], _ time: TimeMap, passing: Set<Int>) -> Set<
-    Int
-  > {
-    let way = lanes.way
-    let stopped = arrows.filter { $0.fate == .lost(.partition) && $0.messageClass != .ok }
-    let fans = Dictionary(grouping: stopped) {
-      [Int64($0.source.index), $0.start.microseconds, Int64(way($0).signum())]
-    }
-    let nearest = fans.values.compactMap { $0.min { abs(way($0)) < abs(way($1)) } }
-    let seen = nearest.filter { abs(way($0)) == 1 || passing.contains($0.message) }.inOrderOfSending
-    // Lines that leave almost together would be one.
-    let apart = zip([nil] + seen, seen).filter { before, arrow in
-      before.map { $0.source != arrow.source || time.position(arrow.start) - time.position($0.start) > 6 } ?? true
-    }
-    return Set(apart.map(\.1.message))
-  }
 }
 
 extension Overview {

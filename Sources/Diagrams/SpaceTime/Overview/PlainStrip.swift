@@ -254,7 +254,7 @@ struct PlainStrip {
     let stopped = (lines + ticks.arrows).filter {
       $0.fate == .lost(.partition) && $0.messageClass == .append && !story.isStoppedWithoutWall($0, among: lanes)
     }
-    let first = GistStrip.firstAtWalls(stopped, on: lanes, overview.time, passing: [])
+    let first = StoppedLines(among: stopped, on: lanes, of: story).firstOfEach(on: overview.time)
     let kept = stopped.filter {
       first.contains($0.message) && story.contains($0.start) && !overview.isCrowdedOut($0, on: lanes)
     }

@@ -63,7 +63,7 @@ struct ZoomPanel {
       ? shown.filter { $0.isAnswer && $0.fate == .received && $0.landing > window.to && !surplus.contains($0) } : []
     let (aimed, laneless) = (shown.filter { order.contains($0.target) }, shown.filter { !order.contains($0.target) })
     let walled =
-      laneless + (story.sparesCrowds && chosen == nil ? Self.broomsAtWalls(among: aimed, on: order, in: story) : [])
+      laneless + (story.sparesCrowds && chosen == nil ? StoppedLines(among: aimed, on: order, of: story).brooms : [])
     arrows = shown.filter { !surplus.contains($0) && !late.contains($0) && !walled.contains($0) }
     omitted =
       undrawn.isEmpty
@@ -99,22 +99,6 @@ struct ZoomPanel {
     // It has no row for crowds of cuts.
     guard part.cuts(on: frame.time).crowds.isEmpty else { return nil }
     guard 2 * (frame.time.end - frame.time.start) >= width - Metrics.rightEnd - start else { return nil }
-  }
-
-  /// Of each broadcast of which a wall stops more than three lines, all but that to the nearest lane on either side: their crosses would be a blot.
-  private static func broomsAtWalls(among arrows: [Arrow], on lanes: [NodeID], in story: DrawnRun) -> [Arrow] {
-    let stopped = arrows.filter {
-      $0.fate == .lost(.partition) && $0.lie == nil && !$0.isTelling
-        && !story.isStoppedWithoutWall($0, among: lanes)
-    }
-    return stopped.filter { arrow in
-      let way = lanes.way(of: arrow)
-      let broom = stopped.filter {
-        $0.departure == arrow.departure && $0.type == arrow.type && lanes.way(of: $0) * way > 0
-      }
-      return broom.count > 3 && broom.contains { abs(lanes.way(of: $0)) < abs(way) }
-        && !story.told.contains { $0.tellsLoss && $0.at == arrow.end }
-    }
   }
 
   /// "B, G" or "two nodes": those that have no lane among `lanes`, if there are any.
