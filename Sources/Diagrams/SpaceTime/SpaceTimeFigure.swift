@@ -62,7 +62,8 @@ enum SpaceTimeFigure {
         return isStrip(framed)
           ? StripForm(framed, in: story).scene(canvas) : TextureForm(framed, in: story).scene(canvas)
       }
-      if mayTrim, let brief = story.withoutRoutineEnd.map({ Overview($0, options, canvas) }), isStrip(brief) {
+      let body = mayTrim ? story.withoutRoutineEnd ?? story.beforeIdleHeal : nil
+      if let brief = body.map({ Overview($0, options, canvas) }), isStrip(brief) {
         return ChaptersForm(rowsOf: brief, in: story)?.scene(canvas) ?? StripForm(brief, in: story).scene(canvas)
       }
       if mayTrim, let form = ChaptersForm(rowsOf: overview, in: story) { return form.scene(canvas) }

@@ -298,11 +298,12 @@ extension Story {
   func lossRemarks() -> [Draft] {
     facts.firstLosses.enumerated().compactMap { index, loss in
       let message = facts.message(loss.message)
-      // Among many nodes, one message that finds a node down stands for all.
-      let isSaid = facts.firstLosses[..<index].contains {
+      // Among many nodes, one message that finds a node down stands for all; so does one of many at a cut, where three would seem to be all.
+      let isSaid = facts.firstLosses[..<index].filter { $0.cause == loss.cause }.contains {
         $0.cause == .down && facts.message($0.message).target == message.target
+          || $0.cause == .partition && facts.messages.lost(to: .partition) > facts.firstLosses.count
       }
-      if needsExplaining, loss.cause == .down, isSaid { return nil }
+      if needsExplaining, isSaid { return nil }
       return Draft(MessageLost(message: message, loss: loss), at: loss.at, node: message.target, Weight.loss(index))
     }
   }

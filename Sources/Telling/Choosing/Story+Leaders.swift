@@ -59,8 +59,18 @@ extension Story {
     let votes = facts.membership(of: leadership.node, at: leadership.stretch.to).electors.contains(leadership.node)
     let removal = !facts.isImported && !votes && change?.left.contains(leadership.node) == true ? change : nil
     return Draft(
-      GivesUp(leadership: leadership, cut: cut, removal: removal), at: leadership.stretch.to, node: leadership.node,
+      GivesUp(leadership: leadership, cut: cut, removal: removal, news: newsOfRival(ending: leadership)), at: leadership.stretch.to, node: leadership.node,
       removal == nil ? Weight.givesUp(isCutOff: cut != nil) : Weight.members(1))
+  }
+
+  /// Of a simulated run without votes: the only message that a node takes as its lead ends, where the sender of that leads then.
+  private func newsOfRival(ending lead: Leadership) -> Message? {
+    let end = lead.stretch.to
+    let taken = facts.events(from: end, to: end).filter { $0.kind == .receive && $0.node == lead.node }
+    guard hasOffices, !facts.isImported, taken.count == 1, let message = taken.first.map({ facts.message($0.message) }),
+      facts.leaderships.contains(where: { $0.node == message.source && $0.stretch.holds(at: end) })
+    else { return nil }
+    return message
   }
 
   /// Those who ask before they stand, and do not stand, behind a cut.

@@ -41,7 +41,7 @@ struct Story {
     // Where a headline picks one of several incidents, a picture has to know which, however few the remarks are.
     let picks =
       Self.deposed(in: headline) != nil || endOfLongestStandstill(of: headline) != nil
-      || isAboutIncidents && facts.faults.count > 1
+      || isAboutIncidents && (facts.faults.count > 1 || headline is OfficeShared)
     // A picture of many nodes begins after the first election: a remark on that would take the place of one that is seen.
     func rank(_ draft: Draft) -> Int {
       if draft.backsHeadline { return 2 }

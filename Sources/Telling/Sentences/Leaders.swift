@@ -59,6 +59,8 @@ struct GivesUp: Remark {
   let cut: Cut?
   /// The change of members by which it is no voter.
   var removal: MembershipChange?
+  /// What it takes just then from another that leads, where no term tells which of them has to give way.
+  var news: Message?
 
   var isByItselfBehindCut: Bool {
     if case .steppedDown(let term, _) = leadership.ending { term == leadership.term && cut != nil } else { false }
@@ -71,6 +73,9 @@ struct GivesUp: Remark {
       return say("", "\(name) steps down", term.isKnown ? ", now\(words.era("in", term))." : ".")
     }
     if removal != nil, cut == nil { return say("", "\(name) steps down", ": it is no longer a voter.") }
+    if let news {
+      return say("", "\(name) steps down", ": it hears from \(words.name(news.source)), which \(words.lead.one) too.")
+    }
     let since = cut.map { cut in
       " \(Wording.length(cut.stretch.start, leadership.stretch.finish)) into \(cut.provenance == .logged ? "the cut" : "the apparent cut")."
     }

@@ -78,7 +78,7 @@ struct PlainStrip {
     let ends = start + end == ["the silent start", "the silent end"] ? ["the silent ends"] : start + end
     leftOut += Legend.entry(
       counting: prelude + epilogue + (spared ?? idle) + crowds, of: overview.story.facts,
-      besides: ends + self.overview.story.routineCommands { $0 < first || $0 > plain.story.to },
+      besides: ends + self.overview.story.healLeftOut + self.overview.story.routineCommands { $0 < first || $0 > plain.story.to },
       opening: StripForm.opening(of: overview, isEnlarged: !crowds.isEmpty))
   }
 
@@ -211,7 +211,15 @@ struct PlainStrip {
     lines.removeAll(where: unfinished.contains)
     let facts = overview.story.facts
     let isOfManyLed = overview.story.mayRearrange && facts.hasRoles && facts.outages.allSatisfy(\.isDown)
-    if !ticked.isEmpty, overview.story.showsIncidents || isOfManyLed { heaped += leaveToWallsAndPauses() }
+    let isOfManyPeers = overview.story.mayRearrange && !facts.hasRoles && facts.detections.isEmpty
+    if !ticked.isEmpty, overview.story.showsIncidents || isOfManyLed || isOfManyPeers {
+      heaped += leaveToWallsAndPauses()
+    }
+    if !isEnlarged, overview.story.mayRearrange {
+      let brooms = StoppedLines(among: lines, on: overview.order, of: overview.story).brooms
+      lines.removeAll(where: Set(brooms).contains)
+      heaped += brooms
+    }
     let isOneLine = (overview.story.showsIncidents || overview.story.mayRearrange) && isEnlarged && hiddenVotes.isEmpty
     if !isOneLine {
       leftOut = Self.legend(
@@ -252,7 +260,8 @@ struct PlainStrip {
   private mutating func leaveToWallsAndPauses() -> [Arrow] {
     let (story, lanes) = (overview.story, overview.order)
     let stopped = (lines + ticks.arrows).filter {
-      $0.fate == .lost(.partition) && $0.messageClass == .append && !story.isStoppedWithoutWall($0, among: lanes)
+      $0.fate == .lost(.partition) && ($0.messageClass == .append || !story.facts.hasRoles && $0.lie == nil)
+        && !story.isStoppedWithoutWall($0, among: lanes)
     }
     let first = StoppedLines(among: stopped, on: lanes, of: story).firstOfEach(on: overview.time)
     let kept = stopped.filter {
@@ -298,10 +307,12 @@ struct PlainStrip {
     }
     // Routine runs in parallel, and among three lanes little crosses: it takes twice as many.
     let blotted = crowded(ended, least: 16)
-    guard overview.order.count > 3 || zoom.part.showsChains else {
+    let isUpright = overview.slant < Self.slants.ofFans
+    // Those who wait for an office that nobody votes for ask all the time.
+    let isFence = isUpright && ended.count > Self.many && story.facts.hasRoles && !story.facts.keepsLog
+    guard overview.order.count > 3 || zoom.part.showsChains || isFence else {
       return blotted.filter { !isWrong($0) || zoom.arrows.contains($0) }
     }
-    let isUpright = overview.slant < Self.slants.ofFans
     let isBlotted = isUpright && !(blotted + crowded(ended.filter { !$0.isRoutine }, least: 6)).isEmpty
     let isBackground = zoom.part.showsChains && ended.count(where: \.isRoutine) + ticks.arrows.count > 16
     guard

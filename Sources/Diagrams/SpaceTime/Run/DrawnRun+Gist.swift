@@ -182,7 +182,13 @@ extension DrawnRun {
   /// For a legend: "the first 205 ms", "the last 1.2 s", where it is a part without them.
   func endsLeftOut(of whole: DrawnRun) -> [String] {
     startLeftOut(of: whole) + (whole.isMissed(from: to, to: whole.to) ? ["the last \(whole.to - to)"] : [])
-      + routineCommands { !contains($0) }
+      + healLeftOut + routineCommands { !contains($0) }
+  }
+
+  /// "the heal at 213 ms", where the wall of its only cut runs on to the end of the plot.
+  var healLeftOut: [String] {
+    guard facts.cuts.count == 1, !showsGist, let cut = facts.cuts.first?.stretch, !cut.isOpen, to < cut.to else { return [] }
+    return ["the heal at \(Wording(facts).instant(cut.to))"]
   }
 
   func startLeftOut(of whole: DrawnRun) -> [String] {

@@ -51,7 +51,8 @@ struct StoryPlan {
   /// many messages, of few, and of few among many lanes, where the shortest fall far more steeply.
   fileprivate static let tilts = (least: 15.5, usual: 21.0, most: 24.0, mostOfFew: 38.0, mostOfFewInFans: 30.0)
   /// A gist that falls into more pieces is better seen in a strip; the bands for a prelude and an epilogue are among its folds.
-  private static let mostFolds = (all: 8, gist: 4)
+  /// In all columns together, a run with faults has few enough for their lengths to be seen.
+  private static let mostFolds = (all: 8, gist: 4, ofFaults: 11)
   /// The handicap of a gist whose remarks stand below it.
   private static let remarksBelow = 40.0
   /// The tilts that are tried for a gist, with their handicaps. Between close lanes few messages need to be steep to stand apart.
@@ -272,6 +273,7 @@ struct StoryPlan {
       let maps = columns.map { TimeMap($0.time, scale: scale, start: 0) }
       let height = story.isDistilled && scale > usual ? Self.usualHeight : grid.height
       let fits = maps.allSatisfy { $0.end <= height && $0.folds.count <= mostFolds }
+        && (takesAnyHeight || story.facts.faults.isEmpty || maps.map(\.folds.count).reduce(0, +) <= Self.mostFolds.ofFaults)
       if fits && columns.count == grid.columns || takesAnyHeight && scale <= least {
         (self.grid, self.order, self.columns, self.scale) = (grid, order, columns, scale)
         return
