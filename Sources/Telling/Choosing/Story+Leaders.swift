@@ -51,7 +51,9 @@ extension Story {
   }
 
   func remark(onGivingUp leadership: Leadership) -> Draft {
-    let cut = episodes.cut(ending: leadership)
+    // Who holds a lock needs the store, and no majority.
+    let ofLock = isOfLock ? facts.cuts.filter { $0.lost > 0 && $0.stretch.holds(at: leadership.stretch.to) } : []
+    let cut = episodes.cut(ending: leadership) ?? (facts.faults.count == 1 ? ofLock.first : nil)
     let change = facts.membershipChanges.last {
       $0.at <= leadership.stretch.to && ($0.left + $0.joined).contains(leadership.node)
     }

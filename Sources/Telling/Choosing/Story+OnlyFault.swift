@@ -30,6 +30,9 @@ extension Story {
   private func outcome(of lesson: any Headline) -> (at: Instant, actor: NodeID?)? {
     switch lesson {
     case let step as TakesStep: (step.milestone.at, step.milestone.node)
+    case let heads as RemarkHeads:
+      (heads.remark as? TakesStep).flatMap { outcome(of: $0) }
+        ?? (heads.remark as? Answers).flatMap { $0.request.succeeded ? ($0.answer.at, $0.answer.node) : nil }
     case let passed as OfficePassed where passed.outage == nil: (passed.old.stretch.to, passed.old.node)
     case let taken as OfficeTaken: (taken.leadership.stretch.from, taken.leadership.node)
     case let shared as OfficeShared: (shared.shared.stretch.from, nil)

@@ -10,12 +10,14 @@ struct LeftWaiting: Headline {
   let outages: [Outage]
   let cuts: [Cut]
   let run: Span
+  /// Where the run has no other.
+  let only: OnlyFault?
 
   func wordings(in words: Wording) -> [String] {
     let fault =
       outages.count + cuts.count > 1
       ? "Several faults"
-      : outages.first.map { "\(words.name($0.node)) \(words.falls($0))" } ?? "The network is cut"
+      : outages.first.map { "\(words.name($0.node)) \(words.falls($0))" } ?? only?.strike(in: words) ?? "The network is cut"
     let wait = "waits \(run.end - request.at), to the end"
     let waits =
       all.count > 1

@@ -65,7 +65,7 @@ struct PlainStrip {
     let spared = zoomed == nil ? takeChains() : nil
     var crowds = spared == nil ? spareCrowds(allToAll) : []
     let idle = busiest.map { foldBystanders(beside: $0) } ?? []
-    crowds += spared == nil ? foldFollowers() : []
+    crowds += spared == nil ? foldFollowers() + foldPeers() : []
     // Key messages may end before others do.
     let last = self.overview.time.windows.last?.to ?? whole.to
     let isCut = plain.story.to < whole.to || (spared != nil || torn != nil) && last < whole.to
@@ -175,6 +175,29 @@ struct PlainStrip {
     return stopped.dropLast(added.count) + take(row, in: fewer)
   }
 
+  /// Beside a cut where nobody leads, gives one row to three nodes or more that have no line, and nothing on their lanes that an enlargement does not
+  /// show; returns their ticks. Two of the larger side keep their lanes.
+  private mutating func foldPeers() -> [Arrow] {
+    let (story, order) = (overview.story, overview.order)
+    guard story.mayRearrange, !story.facts.hasRoles, story.facts.cuts.count == 1, bystanders == nil, story.coins == nil,
+      story.stamps == nil, !story.keepsEnds
+    else { return [] }
+    let unseen = story.localEvents.map(\.event).filter { event in
+      event.kind != .timer && (event.kind != .state || event.time > story.from)
+        && !zooms.contains { $0.part.contains(event.time) && $0.frame.order.contains(event.node) }
+    }
+    let told = overview.callouts.filter { callout in !zooms.contains { $0.part.contains(callout.at) } }
+    let sides = story.facts.cuts[0].sides.sorted { $0.count > $1.count }
+    let larger = order.filter(sides[0].contains)
+    let samples = order.first == larger.first ? larger.suffix(2) : larger.prefix(2)
+    let needed = Set(
+      unseen.map(\.node) + told.compactMap(\.node) + lines.flatMap { [$0.source, $0.target] } + samples
+        + sides.dropFirst().joined())
+    let lanes = order.filter(needed.contains)
+    guard lanes.count + 3 <= order.count, let (fewer, row) = overview.narrowedKeepingOrder(to: lanes) else { return [] }
+    return take(row, in: fewer)
+  }
+
   /// Returns the ticks that have no lanes any more.
   private mutating func take(_ row: Bystanders, in fewer: Overview) -> [Arrow] {
     let idle = ticks.arrows.filter { row.nodes.contains($0.target) }
@@ -263,7 +286,9 @@ struct PlainStrip {
       $0.fate == .lost(.partition) && ($0.messageClass == .append || !story.facts.hasRoles && $0.lie == nil)
         && !story.isStoppedWithoutWall($0, among: lanes)
     }
-    let first = StoppedLines(among: stopped, on: lanes, of: story).firstOfEach(on: overview.time)
+    // One lane between a leader and the wall does not hide that its rounds die there.
+    let passing = stopped.filter { story.facts.hasRoles && abs(lanes.way(of: $0)) == 2 }.map(\.message)
+    let first = StoppedLines(among: stopped, on: lanes, of: story).firstOfEach(on: overview.time, passing: Set(passing))
     let kept = stopped.filter {
       first.contains($0.message) && story.contains($0.start) && !overview.isCrowdedOut($0, on: lanes)
     }
@@ -309,14 +334,14 @@ struct PlainStrip {
     let blotted = crowded(ended, least: 16)
     let isUpright = overview.slant < Self.slants.ofFans
     // Those who wait for an office that nobody votes for ask all the time.
-    let isFence = isUpright && ended.count > Self.many && story.facts.hasRoles && !story.facts.keepsLog
+    let isFence = isUpright && 3 * ended.count > 2 * Self.many && story.facts.hasRoles && !story.facts.keepsLog
     guard overview.order.count > 3 || zoom.part.showsChains || isFence else {
       return blotted.filter { !isWrong($0) || zoom.arrows.contains($0) }
     }
     let isBlotted = isUpright && !(blotted + crowded(ended.filter { !$0.isRoutine }, least: 6)).isEmpty
     let isBackground = zoom.part.showsChains && ended.count(where: \.isRoutine) + ticks.arrows.count > 16
     guard
-      isBlotted || isBackground || Knots(on: overview.order, of: story).areMany(among: ended, each: isUpright ? 0 : 0.5)
+      isBlotted || isBackground || isFence && overview.order.count == 3 || Knots(on: overview.order, of: story).areMany(among: ended, each: isUpright ? 0 : 0.5)
     else {
       return []
     }

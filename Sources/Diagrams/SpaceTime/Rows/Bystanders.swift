@@ -40,7 +40,10 @@ struct Bystanders {
     if !cuts.isEmpty, cuts.allSatisfy({ Set($0.sides.joined()).isDisjoint(with: nodes) }) {
       return "\(isOne ? "reaches" : "reach") both sides throughout"
     }
-    if !story.facts.hasRoles { return "what they receive is not drawn" }
+    if !story.facts.hasRoles {
+      let areReached = story.arrows.contains { !$0.isLost && nodes.contains($0.target) }
+      return areReached || story.keepsEnds ? "what they receive is not drawn" : "nothing reaches them"
+    }
     if dialect.capabilities.has(.decree), nodes.allSatisfy(story.onlyFollows), !isOne {
       return "none of them \(dialect.words[.stand].one)"
     }

@@ -56,7 +56,7 @@ extension DrawnRun {
   }
 
   /// A run of many nodes up to shortly after the last thing that happens on a lane, where only the heal of its one cut is still to come, and
-  /// the silence before that would take a third of the plot; else nil.
+  /// the silence before that would take a fifth of the plot; else nil.
   var beforeIdleHeal: DrawnRun? {
     guard sparesCrowds, (4...12).contains(timeline.nodes.count), !facts.hasRoles || facts.leaderships.isEmpty,
       facts.faults.count == 1, let cut = facts.cuts.first?.stretch, !cut.isOpen, !arrows.isEmpty,
@@ -65,8 +65,8 @@ extension DrawnRun {
     let events = localEvents.filter { ![.timer, .heal].contains($0.event.kind) }.map(\.event.time)
     let told = caption.callouts.filter { $0.at != cut.to || $0.isAuthors }.map(\.at)
     let last = (events + told + arrows.map(\.end)).reduce(cut.from, max)
-    let end = last + max(Elapsed(microseconds: (last - from).microseconds / 10), typicalLatency)
-    return (cut.to - end) * 2 > end - from ? part(from: from, to: end) : nil
+    let end = last + Elapsed(microseconds: typicalLatency.microseconds / 2)
+    return (cut.to - end) * 4 > end - from ? part(from: from, to: end) : nil
   }
 
   /// Shortly before its first request, where nothing at all comes before that and many lanes would stand empty; else nil.
