@@ -33,7 +33,7 @@ struct ForesightTests {
     for seed in 0..<24 as Range<UInt64> {
       let told = try Told("\(name)-\(kind)", seed: seed)
       let story = Story(told.facts)
-      for remark in story.remarks(under: story.headline().sentence)
+      for remark in story.remarks(under: story.headline().lesson)
       where !Self.chosenLater.contains(where: { $0 == type(of: remark.sentence) }) {
         let text = remark.sentence.told(in: story.words).plain
         if text.contains(Self.datesItself) { continue }
@@ -86,7 +86,7 @@ struct ForesightTests {
     for seed in Array(0..<24 as Range<UInt64>) + [8_492] {
       let timeline = try ScenarioCatalog.scenario(named: "\(name)-\(kind)").run(seed: seed)
       let story = Story(RunFacts(of: timeline, in: ProtocolCatalog.dialects))
-      for remark in story.remarks(under: story.headline().sentence) {
+      for remark in story.remarks(under: story.headline().lesson) {
         let saying = Saying(remark.sentence.told(in: story.words).plain, remark.sentence, in: story.words)
         guard remark.at > saying.instants.max() ?? .zero, !saying.text.contains("from here on") else { continue }
         let place = "\(type(of: remark.sentence))| \(name)-\(kind) \(seed), \(remark.at): \(saying.text)"

@@ -61,7 +61,8 @@ extension Story {
     let votes = facts.membership(of: leadership.node, at: leadership.stretch.to).electors.contains(leadership.node)
     let removal = !facts.isImported && !votes && change?.left.contains(leadership.node) == true ? change : nil
     return Draft(
-      GivesUp(leadership: leadership, cut: cut, removal: removal, news: newsOfRival(ending: leadership)), at: leadership.stretch.to, node: leadership.node,
+      GivesUp(leadership: leadership, cut: cut, removal: removal, news: newsOfRival(ending: leadership)),
+      at: leadership.stretch.to, node: leadership.node,
       removal == nil ? Weight.givesUp(isCutOff: cut != nil) : Weight.members(1))
   }
 

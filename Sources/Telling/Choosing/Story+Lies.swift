@@ -133,10 +133,23 @@ extension Story {
       return detection == slowest
         || counts[detection.suspect, default: 0] <= (detection.suspect == slowest?.suspect || isEcho ? 1 : 2)
     }
-    return told.prefix(4).enumerated().map { index, detection in
+    return (isEcho ? withoutRepeatsBehindCut(told) : told).prefix(4).enumerated().map { index, detection in
       Draft(
         Accuses(detection: detection, messages: detection.evidence.map(facts.message)), at: detection.at,
         node: detection.node, Weight.detection(index))
+    }
+  }
+
+  /// A node behind a cut suspects one after the other: the first stands for all, beside that of a node with a part in the step of the headline.
+  private func withoutRepeatsBehindCut(_ detections: [Detection]) -> [Detection] {
+    let step = facts.milestones.filter { tells($0) == .headline }.min { $0.rank < $1.rank }
+    var accusers: Set<NodeID> = []
+    return detections.filter { detection in
+      let isAcross = facts.cuts.contains {
+        $0.stretch.from < detection.at && $0.separates(detection.suspect, from: detection.node)
+      }
+      return !isAcross || !detection.evidence.isEmpty || accusers.insert(detection.node).inserted
+        || detection.suspect == step?.peer ?? step?.node
     }
   }
 

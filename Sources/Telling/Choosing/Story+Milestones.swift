@@ -11,7 +11,8 @@ extension Story {
       (tells($0) == .headline || tells($0) == .calm && isCalm) && namesOnlyShown($0)
     }
     if let wrong = heading.first(where: declaresRunningDown) {
-      return DeclaresRunningDown(milestone: wrong, cut: cut(misleading: wrong))
+      return DeclaresRunningDown(
+        milestone: wrong, cut: facts.faults.count == 1 ? lastCut(before: wrong) : cut(misleading: wrong))
     }
     guard let first = heading.min(by: { $0.rank < $1.rank }), !isOvertaken(first), !areStepsRoutine else { return nil }
     if let lesson = suspicion(endedBy: first) { return lesson }

@@ -11,7 +11,8 @@ extension Story {
       switch headline {
       case let calm as LeadsThroughout: calm.begins == nil
       case let rivals as StillLeads: rivals.elected == nil
-      case let taken as OfficeTaken: isOfLock && !facts.isImported && (taken.leadership.stretch.from..<facts.end).contains(firstFault)
+      case let taken as OfficeTaken:
+        isOfLock && !facts.isImported && (taken.leadership.stretch.from..<facts.end).contains(firstFault)
       case is OneElection:
         !facts.isImported && firstFault > endOfColdStart
           && (run.isWhole || (endOfColdStart - facts.begin) * 10 < run.length)

@@ -27,7 +27,9 @@ extension Story {
     let outages = facts.outages.filter { bears($0.stretch, as: .down) }
     let cuts = facts.cuts.filter { bears($0.stretch, as: .partition) }
     return outages.isEmpty && cuts.isEmpty
-      ? nil : LeftWaiting(request: request, all: unanswered, outages: outages, cuts: cuts, run: run, only: OnlyFault(of: facts))
+      ? nil
+      : LeftWaiting(
+        request: request, all: unanswered, outages: outages, cuts: cuts, run: run, only: OnlyFault(of: facts))
   }
 
   /// At the end, so that a picture goes as far as the wait does.

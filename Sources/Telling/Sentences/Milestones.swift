@@ -63,13 +63,14 @@ struct TakesStepCutOff: Headline {
 /// "B declares A dead, although A runs behind a cut".
 struct DeclaresRunningDown: Headline {
   let milestone: Milestone
-  /// Between the two.
+  /// Between the two, then or before.
   let cut: Cut?
 
   func wordings(in words: Wording) -> [String] {
     let deed = TakesStep(milestone: milestone).wordings(in: words)[1]
     let plain = "\(deed), although \(milestone.peer.map(words.name) ?? "it") runs"
-    return (cut == nil ? [] : [plain + " behind a cut"]) + [plain, "A node that runs is taken for dead"]
+    let parted = cut.map { [$0.stretch.holds(at: milestone.at) ? plain + " behind a cut" : "After a cut, \(plain)"] }
+    return (parted ?? []) + [plain, "A node that runs is taken for dead"]
   }
 }
 

@@ -17,7 +17,8 @@ struct LeftWaiting: Headline {
     let fault =
       outages.count + cuts.count > 1
       ? "Several faults"
-      : outages.first.map { "\(words.name($0.node)) \(words.falls($0))" } ?? only?.strike(in: words) ?? "The network is cut"
+      : outages.first.map { "\(words.name($0.node)) \(words.falls($0))" } ?? only?.strike(in: words)
+        ?? "The network is cut"
     let wait = "waits \(run.end - request.at), to the end"
     let waits =
       all.count > 1

@@ -24,10 +24,10 @@ struct LongChain {
     else { return nil }
     let chains = CausalChains(in: story)
     let told = chains.toldSteps
-    guard let goal = told.first else { return nil }
+    guard let goal = Self.goal(among: told, chains, in: story) else { return nil }
     var (steps, lines) = ([goal], chains.chain(to: goal))
     // Remarks on the steps of the chain bring their own chains, and so do those on timeouts that the same step sets off.
-    for step in told.dropFirst() {
+    for step in told where step != goal {
       let own = chains.chain(to: step)
       let isOnChain = lines.contains { $0.departure == step }
       let isSibling =
@@ -66,14 +66,27 @@ struct LongChain {
       from: max(instants.reduce(first, min) - (hasAllRemarks ? half : story.typicalLatency), story.from),
       to: min(instants.reduce(last, max) + (hasAllRemarks ? half : story.typicalLatency * 4), story.to))
   }
+
+  /// The weightiest step. Where a node has been alone behind a cut, its chain is stubs at a wall: then a suspicion on the other side stands
+  /// for it, in which messages arrive.
+  private static func goal(among told: [NodeStep], _ chains: CausalChains, in story: DrawnRun) -> NodeStep? {
+    func arrivals(before step: NodeStep) -> Int { chains.chain(to: step).count { !$0.isLost } }
+    guard let first = told.first, !story.facts.cuts.isEmpty,
+      arrivals(before: first) < 2
+    else { return told.first }
+    let suspicions = told.filter { step in story.facts.detections.contains { $0.node == step.node && $0.at == step.at }
+    }
+    return suspicions.first { arrivals(before: $0) >= 2 } ?? first
+  }
 }
 
 extension Overview {
   /// A ``LongChain``, torn between its messages and on their own lanes; nil where it would hardly be larger than above.
   var enlargementOfLongChain: ZoomPanel? {
     guard options.nodes.isEmpty, let chain = LongChain(in: unfolded, hasAllRemarks: false) else { return nil }
-    let lanes =
-      story.facts.cuts.isEmpty ? order.filter(chain.nodes.contains) : story.lanes(among: order, with: chain.nodes)
+    // A wall needs a lane on either side.
+    let sides = story.facts.cuts.flatMap(\.sides).filter(chain.nodes.isDisjoint)
+    let lanes = order.filter { node in chain.nodes.contains(node) || sides.contains { $0.first == node } }
     let panel = ZoomPanel(
       chain: chain.lines, at: chain.instants, in: chain.window, of: story, order: lanes, start: time.start,
       width: options.width)

@@ -65,7 +65,7 @@ struct PlainStrip {
     let spared = zoomed == nil ? takeChains() : nil
     var crowds = spared == nil ? spareCrowds(allToAll) : []
     let idle = busiest.map { foldBystanders(beside: $0) } ?? []
-    crowds += spared == nil ? foldFollowers() + foldPeers() : []
+    crowds += spared == nil ? foldFollowers() + foldPeers(beside: busiest) : []
     // Key messages may end before others do.
     let last = self.overview.time.windows.last?.to ?? whole.to
     let isCut = plain.story.to < whole.to || (spared != nil || torn != nil) && last < whole.to
@@ -78,7 +78,8 @@ struct PlainStrip {
     let ends = start + end == ["the silent start", "the silent end"] ? ["the silent ends"] : start + end
     leftOut += Legend.entry(
       counting: prelude + epilogue + (spared ?? idle) + crowds, of: overview.story.facts,
-      besides: ends + self.overview.story.healLeftOut + self.overview.story.routineCommands { $0 < first || $0 > plain.story.to },
+      besides: ends + self.overview.story.healLeftOut
+        + self.overview.story.routineCommands { $0 < first || $0 > plain.story.to },
       opening: StripForm.opening(of: overview, isEnlarged: !crowds.isEmpty))
   }
 
@@ -177,7 +178,7 @@ struct PlainStrip {
 
   /// Beside a cut where nobody leads, gives one row to three nodes or more that have no line, and nothing on their lanes that an enlargement does not
   /// show; returns their ticks. Two of the larger side keep their lanes.
-  private mutating func foldPeers() -> [Arrow] {
+  private mutating func foldPeers(beside window: ZoomWindow?) -> [Arrow] {
     let (story, order) = (overview.story, overview.order)
     guard story.mayRearrange, !story.facts.hasRoles, story.facts.cuts.count == 1, bystanders == nil, story.coins == nil,
       story.stamps == nil, !story.keepsEnds
@@ -195,7 +196,20 @@ struct PlainStrip {
         + sides.dropFirst().joined())
     let lanes = order.filter(needed.contains)
     guard lanes.count + 3 <= order.count, let (fewer, row) = overview.narrowedKeepingOrder(to: lanes) else { return [] }
+    if let window, let zoom = enlargement(of: window, spreading: row) { zooms = [zoom] }
     return take(row, in: fewer)
+  }
+
+  /// Where the cut is over by then, the node that it has kept at the edge gets half of all others on its far side, out of `row`; nil where that saves no knots.
+  private func enlargement(of window: ZoomWindow, spreading row: Bystanders) -> ZoomPanel? {
+    let (story, order) = (overview.story, overview.order)
+    guard let zoom = zooms.first, let cut = story.facts.cuts.first, cut.stretch.to < zoom.part.from,
+      zoom.frame.order == order
+    else { return nil }
+    let moved = Array(order.filter(row.nodes.contains).prefix((order.count - 1) / 2))
+    let rest = order.filter { !moved.contains($0) }
+    let spread = overview.ordered(as: row.isAbove ? rest + moved : moved + rest)
+    return spread.order.shortens(zoom.arrows, against: order) ? spread.enlargement(of: window) : nil
   }
 
   /// Returns the ticks that have no lanes any more.
@@ -229,7 +243,8 @@ struct PlainStrip {
     let unfinished =
       ticked.count > lines.count
       ? lines.filter { [story = overview.story] in
-        ($0.fate == .onItsWay || story.keepsEnds && $0.landing > story.to) && $0.lie == nil
+        ($0.fate == .onItsWay
+          || (story.keepsEnds || $0.isRoutine || $0.messageClass == .other) && $0.landing > story.to) && $0.lie == nil
       } : []
     lines.removeAll(where: unfinished.contains)
     let facts = overview.story.facts
@@ -341,7 +356,8 @@ struct PlainStrip {
     let isBlotted = isUpright && !(blotted + crowded(ended.filter { !$0.isRoutine }, least: 6)).isEmpty
     let isBackground = zoom.part.showsChains && ended.count(where: \.isRoutine) + ticks.arrows.count > 16
     guard
-      isBlotted || isBackground || isFence && overview.order.count == 3 || Knots(on: overview.order, of: story).areMany(among: ended, each: isUpright ? 0 : 0.5)
+      isBlotted || isBackground || isFence && overview.order.count == 3
+        || Knots(on: overview.order, of: story).areMany(among: ended, each: isUpright ? 0 : 0.5)
     else {
       return []
     }

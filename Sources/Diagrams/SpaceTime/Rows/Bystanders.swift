@@ -41,8 +41,8 @@ struct Bystanders {
       return "\(isOne ? "reaches" : "reach") both sides throughout"
     }
     if !story.facts.hasRoles {
-      let areReached = story.arrows.contains { !$0.isLost && nodes.contains($0.target) }
-      return areReached || story.keepsEnds ? "what they receive is not drawn" : "nothing reaches them"
+      let areReached = story.timeline.events.contains { $0.kind == .receive && nodes.contains($0.node) }
+      return areReached ? "what they receive is not drawn" : "nothing reaches them"
     }
     if dialect.capabilities.has(.decree), nodes.allSatisfy(story.onlyFollows), !isOne {
       return "none of them \(dialect.words[.stand].one)"

@@ -84,7 +84,7 @@ extension DrawnRun {
   }
 
   /// A whole run without leaders up to shortly after the last thing that happens on a lane, where messages that bring nothing about go on
-  /// for five times as long; else nil.
+  /// for five times as long, or for a third as long after the suspicions that a cut has caused; else nil.
   var withoutRoutineEnd: DrawnRun? {
     guard sparesCrowds, !facts.hasRoles, nodes.count <= 12, !facts.cuts.contains(where: \.stretch.isOpen) else {
       return nil
@@ -93,8 +93,12 @@ extension DrawnRun {
     guard let last = (events + caption.callouts.map(\.at)).max(), last > from else { return nil }
     // What leaves with the last of it still arrives.
     let sent = arrows.prefix { $0.start <= last }.map(\.end).filter { $0 - last < typicalLatency * 4 }
-    let end = sent.reduce(last, max) + Elapsed(microseconds: typicalLatency.microseconds / 2)
-    let isLong = to - end > max((end - from) * 5, typicalLatency * 60)
+    // Suspicions behind a cut are many signs, which need all room that there is.
+    let isOfSuspicions = nodes.count > 4 && !facts.cuts.isEmpty && !facts.detections.isEmpty
+    let air = isOfSuspicions ? (last - from).microseconds / 25 : typicalLatency.microseconds / 2
+    let end = sent.reduce(last, max) + Elapsed(microseconds: air)
+    let least = isOfSuspicions ? Elapsed(microseconds: (end - from).microseconds / 3) : (end - from) * 5
+    let isLong = to - end > max(least, typicalLatency * (isOfSuspicions ? 20 : 60))
     return isLong && !sent.isEmpty && arrows.contains { $0.start > end } ? part(from: from, to: end) : nil
   }
 

@@ -187,7 +187,9 @@ extension DrawnRun {
 
   /// "the heal at 213 ms", where the wall of its only cut runs on to the end of the plot.
   var healLeftOut: [String] {
-    guard facts.cuts.count == 1, !showsGist, let cut = facts.cuts.first?.stretch, !cut.isOpen, to < cut.to else { return [] }
+    guard facts.cuts.count == 1, !showsGist, let cut = facts.cuts.first?.stretch, !cut.isOpen, to < cut.to else {
+      return []
+    }
     return ["the heal at \(Wording(facts).instant(cut.to))"]
   }
 

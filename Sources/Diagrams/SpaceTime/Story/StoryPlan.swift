@@ -272,8 +272,10 @@ struct StoryPlan {
       let columns = grid.columns == 1 ? [whole] : Self.halves(of: whole, folding, scale: scale)
       let maps = columns.map { TimeMap($0.time, scale: scale, start: 0) }
       let height = story.isDistilled && scale > usual ? Self.usualHeight : grid.height
-      let fits = maps.allSatisfy { $0.end <= height && $0.folds.count <= mostFolds }
-        && (takesAnyHeight || story.facts.faults.isEmpty || maps.map(\.folds.count).reduce(0, +) <= Self.mostFolds.ofFaults)
+      let fits =
+        maps.allSatisfy { $0.end <= height && $0.folds.count <= mostFolds }
+        && (takesAnyHeight || story.facts.faults.isEmpty
+          || maps.map(\.folds.count).reduce(0, +) <= Self.mostFolds.ofFaults)
       if fits && columns.count == grid.columns || takesAnyHeight && scale <= least {
         (self.grid, self.order, self.columns, self.scale) = (grid, order, columns, scale)
         return
