@@ -71,7 +71,7 @@ struct RareSentencesTests {
     }
     let run = facts(teller)
     let story = Story(run)
-    let sentences = story.remarks(under: story.headline().sentence).map(\.sentence)
+    let sentences = story.remarks(under: story.headline().lesson).map(\.sentence)
     let told = sentences.compactMap { ($0 as? GoesDown)?.outage }
     let more = try #require(sentences.compactMap { $0 as? MoreOutages }.first)
     #expect(!told.isEmpty)

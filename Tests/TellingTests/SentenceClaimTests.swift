@@ -13,7 +13,7 @@ struct SentenceClaimTests {
     let quorums = Quorums(of: facts.timeline, in: facts.dialect)
     let logs = ReplicatedLogs(of: facts.timeline, at: facts.end)
     return [story.headline().sentence, story.summary()]
-      + story.remarks(under: story.headline().sentence).map(\.sentence) + story.account()
+      + story.remarks(under: story.headline().lesson).map(\.sentence) + story.account()
       + (quorums.all.isEmpty ? [] : QuorumTelling(quorums.all, untold: quorums.untold, facts).sentences)
       + (logs.isEmpty ? [] : LogGridTelling(logs, of: facts.nodeIDs, facts).sentences)
       + CommandsTelling(Episodes(of: facts).commandFates(), facts).sentences

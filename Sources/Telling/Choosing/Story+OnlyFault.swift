@@ -21,7 +21,9 @@ extension Story {
       keepsReason && !isOfStruck ? [] : [answer(awaiting: fault), decision(awaiting: fault)]
     if fault.stretch.from <= outcome.at, (lesson as? DecideBy)?.decision.nodes.count != facts.nodes.count {
       ways.append(
-        AfterFault(fault: fault, lesson: lesson, deedOfStruck: isOfStruck ? outcome.at : nil, keepsReason: keepsReason))
+        AfterFault(
+          fault: fault, lesson: lesson, isOfStruck: isOfStruck, isOver: !fault.stretch.holds(at: outcome.at),
+          keepsReason: keepsReason))
     }
     return ways.compactMap(\.self).first { $0.title(in: words) != nil }
   }

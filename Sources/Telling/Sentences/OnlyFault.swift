@@ -38,9 +38,9 @@ struct OnlyFault: Sentence {
   /// What follows "after": "the heal", "it wakes".
   var relief: String { outage.map { $0.kind == .pause ? "it wakes" : "it is back" } ?? "the heal" }
 
-  /// Before what a node that it strikes does at an instant: "Cut off", "Back from a crash". Nil where that goes without saying.
-  func circumstance(at instant: Instant) -> String? {
-    guard let outage else { return stretch.holds(at: instant) ? "Cut off" : "After the heal" }
+  /// Before what a node that it strikes does: "Cut off", "Back from a crash". Nil of one that has never run before.
+  func circumstance(isOver: Bool) -> String? {
+    guard let outage else { return isOver ? "After the heal" : "Cut off" }
     return outage.isFromStart ? nil : outage.kind == .crash ? "Back from a crash" : "After a \(outage.kind.rawValue)"
   }
 }
@@ -49,13 +49,15 @@ struct OnlyFault: Sentence {
 struct AfterFault: Headline {
   let fault: OnlyFault
   let lesson: any Headline
-  /// When the node acts with which the lesson begins, where the fault strikes that node.
-  let deedOfStruck: Instant?
+  /// Whether the lesson begins with what a node does that the fault strikes, and whether the fault is over by then.
+  let isOfStruck: Bool
+  let isOver: Bool
   /// Whether the reason that the lesson gives is worth more than the fault.
   let keepsReason: Bool
 
   func wordings(in words: Wording) -> [String] {
-    let opening = deedOfStruck.flatMap(fault.circumstance).map { $0 + ", " } ?? fault.opening(in: words) + "; "
+    let circumstance = isOfStruck ? fault.circumstance(isOver: isOver) : nil
+    let opening = circumstance.map { $0 + ", " } ?? fault.opening(in: words) + "; "
     return lesson.sequels(in: words).prefix(keepsReason ? 1 : .max).map { opening + $0 }
   }
 
