@@ -60,6 +60,30 @@ struct OnlyFaultTests: SpaceTimeCases {
     }
   }
 
+  @Test(arguments: ["chang-roberts", "ben-or", "reliable-broadcast", "paxos"])
+  func `a late fault is not blamed for what losses have done`(system: String) throws {
+    for seed in Self.seeds {
+      let run = try ownRun(of: system, seed: seed, seconds: 1, loss: 60, [Self.request, "at: 950ms, crash: etcd-4"])
+      #expect(try !scene(run).title.hasPrefix("etcd-4 crashes"), "seed \(seed)")
+    }
+  }
+
+  @Test func `neither a bystander beside a wrong clock nor a late start is in the headline`() throws {
+    for seed in Self.seeds {
+      let events = ["at: 300ms, clockRate: 1000%, of: etcd-2", "at: 200ms, crash: etcd-3"]
+      let lock = try scene(ownRun(of: "lease-lock", seed: seed, nodes: 4, seconds: 2, events))
+      #expect(!lock.title.contains(/^etcd-3 crashes; .* at once/), "seed \(seed)")
+      let start = ["at: 0ms, crash: etcd-3", "at: 20ms, restart: etcd-3", "at: 500ms, propose: x, to: etcd-3"]
+      #expect(
+        try scene(ownRun(of: "paxos", seed: seed, seconds: 1, start)).title.hasPrefix("One ballot"), "seed \(seed)")
+    }
+  }
+
+  @Test func `a member that falls before its first turn is no listener`() throws {
+    let text = "{protocol: swim, nodes: [A, B, C, D, E], duration: 200ms, events: [{at: 5ms, crash: D}]}"
+    for seed in Self.seeds { #expect(try !scene(run(written: text, seed: seed)).title.contains("listens")) }
+  }
+
   @Test func `a name keeps its spelling behind the fault, and a word loses its capital`() throws {
     let text =
       "protocol: bully\nnodes: [Ann, Bo, Cy, Di, Ed]\nduration: 1s\nevents: [{at: 300ms, partition: [[Ed], [others]]}]"

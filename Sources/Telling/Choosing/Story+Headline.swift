@@ -67,9 +67,7 @@ extension Story {
       return (part, part.wordings(in: words)[0])
     }
     if facts.detections.isEmpty, !facts.isImported, facts.dialect.machines.contains(where: \.hasSuspicions) {
-      let isOfListener =
-        facts.outages.count == 1 && facts.messages.sent > 0
-        && !facts.timeline.messages.contains { $0.source == facts.outages[0].node }
+      let isOfListener = facts.outages.count == 1 && onlyListens(until: facts.outages[0])
       let calm = NobodySuspected(suspicions: Count("suspicions", 0), outages: facts.outages, isOfListener: isOfListener)
       if let title = calm.title(in: words) { return (calm, title) }
     }
@@ -87,6 +85,12 @@ extension Story {
       return (remark, title)
     }
     return (messagesCounted, plainCount)
+  }
+
+  /// Whether a node has taken several messages before it falls, and sends none in all the run.
+  private func onlyListens(until outage: Outage) -> Bool {
+    facts.events(from: .zero, to: outage.stretch.from).count { $0.kind == .receive && $0.node == outage.node } > 1
+      && !facts.timeline.messages.contains { $0.source == outage.node }
   }
 
   /// Of a window on a simulated log that nobody leads from end to end.

@@ -51,9 +51,7 @@ extension Story {
   }
 
   func remark(onGivingUp leadership: Leadership) -> Draft {
-    // Who holds a lock needs the store, and no majority.
-    let ofLock = isOfLock ? facts.cuts.filter { $0.lost > 0 && $0.stretch.holds(at: leadership.stretch.to) } : []
-    let cut = episodes.cut(ending: leadership) ?? (facts.faults.count == 1 ? ofLock.first : nil)
+    let cut = episodes.cut(ending: leadership) ?? cut(costingLockOf: leadership)
     let change = facts.membershipChanges.last {
       $0.at <= leadership.stretch.to && ($0.left + $0.joined).contains(leadership.node)
     }
@@ -64,6 +62,16 @@ extension Story {
       GivesUp(leadership: leadership, cut: cut, removal: removal, news: newsOfRival(ending: leadership)),
       at: leadership.stretch.to, node: leadership.node,
       removal == nil ? Weight.givesUp(isCutOff: cut != nil) : Weight.members(1))
+  }
+
+  /// The only fault of a run, where it is a cut that has stopped messages of a holder by the time that gives up: it needs the store, and no majority.
+  private func cut(costingLockOf lead: Leadership) -> Cut? {
+    guard isOfLock, facts.faults.count == 1, let cut = facts.cuts.first, cut.stretch.holds(at: lead.stretch.to) else {
+      return nil
+    }
+    let stopped = facts.events(from: cut.stretch.from, to: lead.stretch.to)
+      .filter { $0.kind == .drop && $0.cause == .partition }.map { facts.message($0.message) }
+    return stopped.contains { $0.source == lead.node || $0.target == lead.node } ? cut : nil
   }
 
   /// Of a simulated run without votes: the only message that a node takes as its lead ends, where the sender of that leads then.

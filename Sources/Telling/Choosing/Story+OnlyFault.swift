@@ -8,8 +8,7 @@ extension Story {
   /// The headline that says what the only fault of a whole simulated run has to do with `lesson`; nil where that says so itself, or comes
   /// about before the fault.
   func besideOnlyFault(_ lesson: any Headline) -> (any Headline)? {
-    guard run.isWhole, facts.shown == nil, !facts.isImported, facts.liars.isEmpty, facts.adversary == nil,
-      !facts.keepsLog || hasOffices, facts.cuts.allSatisfy({ $0.lost > 0 }), let fault = OnlyFault(of: facts),
+    guard run.isWhole, facts.shown == nil, !facts.isImported, !facts.keepsLog || hasOffices, let fault = onlyTrouble,
       let outcome = outcome(of: lesson)
     else { return nil }
     let isOfStruck = outcome.actor.map(fault.struck.contains) == true
@@ -19,13 +18,39 @@ extension Story {
     // So is what others do in place of the node that is struck: it weighs more than how long that one takes.
     var ways: [(any Headline)?] =
       keepsReason && !isOfStruck ? [] : [answer(awaiting: fault), decision(awaiting: fault)]
-    if fault.stretch.from <= outcome.at, (lesson as? DecideBy)?.decision.nodes.count != facts.nodes.count {
+    if isOfStruck && fault.stretch.from <= outcome.at || bears(fault, on: outcome.at),
+      (lesson as? DecideBy)?.decision.nodes.count != facts.nodes.count
+    {
       ways.append(
         AfterFault(
           fault: fault, lesson: lesson, isOfStruck: isOfStruck, isOver: !fault.stretch.holds(at: outcome.at),
           keepsReason: keepsReason))
     }
     return ways.compactMap(\.self).first { $0.title(in: words) != nil }
+  }
+
+  /// The only fault, where nothing else goes wrong: no clock, no disk, no liar and no other loss. Not that a node merely starts late.
+  private var onlyTrouble: OnlyFault? {
+    guard facts.liars.isEmpty, facts.adversary == nil, facts.clocks.isEmpty, facts.diskFaults.isEmpty,
+      facts.messages.lostInAll == facts.messages.lost(to: .partition) + facts.messages.lost(to: .down),
+      facts.cuts.allSatisfy({ $0.lost > 0 }), !facts.outages.contains(where: { $0.isFromStart && !$0.stretch.isOpen })
+    else { return nil }
+    return OnlyFault(of: facts)
+  }
+
+  /// Whether it strikes a leader, turns a client away, or stops or holds up a message by an instant. Of what is still so at the end it has to be there for half of the run.
+  private func bears(_ fault: OnlyFault, on instant: Instant) -> Bool {
+    let from = fault.stretch.from
+    guard from <= instant, instant < facts.end || (facts.end - from) * 2 > run.length else { return false }
+    if facts.outages.contains(where: { $0.ledTerm != nil }) || facts.requests.contains(where: \.foundNodeDown) {
+      return true
+    }
+    let paused = facts.outages.filter { $0.kind == .pause }.map(\.node)
+    return facts.events(from: from, to: instant).contains { event in
+      event.kind == .drop
+        || event.kind == .send && fault.stretch.holds(at: event.time)
+          && paused.contains(facts.message(event.message).target)
+    }
   }
 
   /// Of a lesson that names no fault: when it comes about, and the node with whose deed its words begin.
@@ -38,7 +63,8 @@ extension Story {
     case let passed as OfficePassed where passed.outage == nil: (passed.old.stretch.to, passed.old.node)
     case let taken as OfficeTaken: (taken.leadership.stretch.from, taken.leadership.node)
     case let shared as OfficeShared: (shared.shared.stretch.from, nil)
-    case let empty as OfficeEmpty: (empty.vacancy.stretch.isOpen ? facts.end : empty.vacancy.stretch.from, nil)
+    case let empty as OfficeEmpty:
+      (empty.vacancy.stretch.isOpen && empty.vacancy.stretch.isStartUp ? facts.end : empty.vacancy.stretch.from, nil)
     case let decide as DecideBy where decide.fallen.isEmpty || decide.tosses != nil: (decide.decision.stretch.to, nil)
     case let ballots as BallotsDecide where ballots.suspicion == nil && !ballots.isDuel:
       (ballots.decision?.at ?? facts.end, nil)

@@ -281,7 +281,7 @@ struct HonestAgree: Remark {
 struct NobodySuspected: Headline {
   let suspicions: Count
   let outages: [Outage]
-  /// Whether there is one, of a node that never sends anything.
+  /// Whether there is one, of a node that takes messages and never sends any.
   let isOfListener: Bool
 
   func wordings(in words: Wording) -> [String] {

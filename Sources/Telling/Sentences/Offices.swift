@@ -31,9 +31,10 @@ struct OfficeEmpty: Headline {
     ]
   }
 
-  /// The fault says more than the count of losses.
+  /// The fault says more than the count of losses, and less than that there are other gaps.
   func sequels(in words: Wording) -> [String] {
-    wordings(in: words).suffix(messages == nil ? .max : 1).map(words.continuing)
+    let all = wordings(in: words)
+    return (messages == nil ? all.prefix(1) : all.suffix(1)).map(words.continuing)
   }
 }
 

@@ -41,8 +41,9 @@ struct Bystanders {
       return "\(isOne ? "reaches" : "reach") both sides throughout"
     }
     if !story.facts.hasRoles {
-      let areReached = story.timeline.events.contains { $0.kind == .receive && nodes.contains($0.node) }
-      return areReached ? "what they receive is not drawn" : "nothing reaches them"
+      let reached = Set(story.timeline.events.lazy.filter { $0.kind == .receive }.map(\.node))
+      guard reached.isDisjoint(with: nodes) else { return "what they receive is not drawn" }
+      return "nothing reaches them\(reached.count + nodes.count < story.timeline.nodes.count ? " either" : "")"
     }
     if dialect.capabilities.has(.decree), nodes.allSatisfy(story.onlyFollows), !isOne {
       return "none of them \(dialect.words[.stand].one)"
