@@ -61,7 +61,9 @@ struct AfterFault: Headline {
     return lesson.sequels(in: words).prefix(keepsReason ? 1 : .max).map { opening + $0 }
   }
 
-  func title(in words: Wording) -> String? { TakesStep.longest(of: wordings(in: words)) }
+  func title(in words: Wording) -> String? {
+    wordings(in: words).first { $0.count <= (keepsReason ? TitleLength.comfort : TitleLength.stretched) }
+  }
 }
 
 /// "A is cut off; the request for x waits 265 ms, until after the heal".

@@ -64,7 +64,7 @@ struct PlainStrip {
     (self.overview, lines, ticks) = (overview, plain.arrows, RoundTicks(overview))
     let spared = zoomed == nil ? takeChains() : nil
     var crowds = spared == nil ? spareCrowds(allToAll) : []
-    if spared == nil, zoomed == nil, overview.story.mayRearrange { spareBrooms() }
+    if spared == nil, overview.story.mayRearrange, zoomed == nil || !overview.story.facts.hasRoles { spareBrooms() }
     let idle = busiest.map { foldBystanders(beside: $0) } ?? []
     crowds += spared == nil ? foldFollowers() + foldPeers(beside: busiest) : []
     // Key messages may end before others do.
@@ -270,7 +270,8 @@ struct PlainStrip {
     let brooms = StoppedLines(among: lines, on: overview.order, of: overview.story).brooms
     lines.removeAll(where: Set(brooms).contains)
     leftOut += Legend.entry(
-      counting: brooms, of: overview.story.facts, besides: [], opening: "stopped too, and not drawn")
+      counting: brooms, of: overview.story.facts, besides: [],
+      opening: "stopped too, and " + StripForm.opening(of: overview, isEnlarged: !zooms.isEmpty))
   }
 
   /// What is left of a round that has set out before a window, where all of that would lie among the first pills; and the first pixels
@@ -300,9 +301,13 @@ struct PlainStrip {
   /// those on the dashes of a paused node. Returns the messages that are no longer drawn.
   private mutating func leaveToWallsAndPauses() -> [Arrow] {
     let (story, lanes) = (overview.story, overview.order)
+    let sent = Dictionary(grouping: story.facts.hasRoles ? [] : overview.arrows, by: \.departure)
+    func isOfRound(_ arrow: Arrow) -> Bool {
+      arrow.messageClass == .append
+        || arrow.lie == nil && sent[arrow.departure]?.count { $0.type == arrow.type } ?? 0 >= lanes.count - 2
+    }
     let stopped = (lines + ticks.arrows).filter {
-      $0.fate == .lost(.partition) && ($0.messageClass == .append || !story.facts.hasRoles && $0.lie == nil)
-        && !story.isStoppedWithoutWall($0, among: lanes)
+      $0.fate == .lost(.partition) && isOfRound($0) && !story.isStoppedWithoutWall($0, among: lanes)
     }
     // One lane between a leader and the wall does not hide that its rounds die there.
     let passing = stopped.filter { story.facts.hasRoles && abs(lanes.way(of: $0)) == 2 }.map(\.message)
@@ -351,8 +356,10 @@ struct PlainStrip {
     // Routine runs in parallel, and among three lanes little crosses: it takes twice as many.
     let blotted = crowded(ended, least: 16)
     let isUpright = overview.slant < Self.slants.ofFans
-    // Those who wait for an office that nobody votes for ask all the time.
-    let isFence = isUpright && 3 * ended.count > 2 * Self.many && story.facts.hasRoles && !story.facts.keepsLog
+    // Those who wait for an office that nobody votes for ask all the time; where an answer lies on its question, that is one line.
+    let isFence =
+      isUpright && overview.slant > 1 && 3 * ended.count > 2 * Self.many && story.facts.hasRoles
+      && !story.facts.keepsLog
     guard overview.order.count > 3 || zoom.part.showsChains || isFence else {
       return blotted.filter { !isWrong($0) || zoom.arrows.contains($0) }
     }

@@ -93,8 +93,8 @@ extension DrawnRun {
     guard let last = (events + caption.callouts.map(\.at)).max(), last > from else { return nil }
     // What leaves with the last of it still arrives.
     let sent = arrows.prefix { $0.start <= last }.map(\.end).filter { $0 - last < typicalLatency * 4 }
-    // Suspicions behind a cut are many signs, which need all room that there is.
-    let isOfSuspicions = nodes.count > 4 && !facts.cuts.isEmpty && !facts.detections.isEmpty
+    // Where nodes suspect each other across a cut, their many signs need all room that there is.
+    let isOfSuspicions = nodes.count > 4 && !facts.cuts.isEmpty && Set(facts.detections.map(\.suspect)).count > 1
     let air = isOfSuspicions ? (last - from).microseconds / 25 : typicalLatency.microseconds / 2
     let end = sent.reduce(last, max) + Elapsed(microseconds: air)
     let least = isOfSuspicions ? Elapsed(microseconds: (end - from).microseconds / 3) : (end - from) * 5
