@@ -85,7 +85,8 @@ extension Overview {
   var enlargementOfLongChain: ZoomPanel? {
     guard options.nodes.isEmpty, let chain = LongChain(in: unfolded, hasAllRemarks: false) else { return nil }
     // A wall needs a lane on either side.
-    let sides = story.facts.cuts.flatMap(\.sides).filter(chain.nodes.isDisjoint)
+    let cuts = story.facts.cuts.filter { $0.stretch.from <= chain.window.to && chain.window.from <= $0.stretch.to }
+    let sides = cuts.flatMap(\.sides).filter(chain.nodes.isDisjoint)
     let lanes = order.filter { node in chain.nodes.contains(node) || sides.contains { $0.first == node } }
     let panel = ZoomPanel(
       chain: chain.lines, at: chain.instants, in: chain.window, of: story, order: lanes, start: time.start,
