@@ -92,6 +92,19 @@ struct OnlyFaultTests: SpaceTimeCases {
     #expect(try scene(run).title == "etcd-1 is cut off; no node delivers by the end")
   }
 
+  @Test func `a refused write that is read is the lesson, and no other is taken for one`() throws {
+    var found = 0
+    for seed in 0..<30 as Range<UInt64> {
+      let events = [Self.request, "at: 200ms, propose: x=2, to: etcd-2", "at: 800ms, propose: get x, to: etcd-1"]
+      let run = try ownRun(of: "quorum-store", seed: seed, seconds: 1, events + cut("etcd-2", from: 150, to: 700))
+      let facts = RunFacts(of: run, in: library)
+      let isRead = facts.requests[1].isRefused && facts.text(facts.requests[2].answer) == "2"
+      found += isRead ? 1 : 0
+      #expect(try (scene(run).title == "etcd-2 refuses x=2, yet a read at etcd-1 finds it") == isRead, "seed \(seed)")
+    }
+    #expect((1..<30).contains(found))
+  }
+
   @Test func `a lock says whether a cut has cost it`() throws {
     for seed in Self.seeds {
       let events = cut("leader", from: 500, to: 1500)

@@ -18,7 +18,22 @@ extension Story {
       guard !facts.faults.isEmpty, let gap = facts.longestServiceGap else { return served }
       return servesNobody(in: gap) ?? served
     }
-    return readMeetsWrite() ?? RequestsServed.of(facts)
+    return readOfRefused() ?? readMeetsWrite() ?? RequestsServed.of(facts)
+  }
+
+  /// Among a few requests, the first read that finds what only a refused one has written.
+  private func readOfRefused() -> ReadsRefused? {
+    guard !facts.isImported, facts.requests.count <= Self.remarkCount else { return nil }
+    return facts.requests.lazy.compactMap { read -> ReadsRefused? in
+      guard read.succeeded, read.function.map(words.text) == "read", read.key != nil, let found = read.answered else {
+        return nil
+      }
+      let writes = facts.requests.filter { $0.key == read.key && $0.value.map(words.text) == words.text(read.answer) }
+      guard writes.count == 1, writes[0].function.map(words.text) == "write", writes[0].isRefused,
+        !writes[0].foundNodeDown, writes[0].attempts.count == 1, let refusal = writes[0].answered, refusal.at < found.at
+      else { return nil }
+      return ReadsRefused(write: writes[0], refusal: refusal, read: read, answer: found)
+    }.first
   }
 
   /// Nil where no request is given up: a client that waits at one dead node, and is served by the next, has met no outage.

@@ -104,6 +104,19 @@ struct ReadMeetsWrite: Headline {
   }
 }
 
+/// "B refuses x=2, yet a read at A finds it": a write that misses its quorum is not undone.
+struct ReadsRefused: Headline {
+  let write: ClientRequest
+  let refusal: ClientRequest.Attempt
+  let read: ClientRequest
+  let answer: ClientRequest.Attempt
+
+  func wordings(in words: Wording) -> [String] {
+    let refuses = "\(words.name(refusal.node)) refuses \(words.text(write.text, limit: 24))"
+    return ["\(refuses), yet a read at \(words.name(answer.node)) finds it", "A write is refused, yet a read finds it"]
+  }
+}
+
 /// "No order explains “read 2 or 3”."
 struct FitsNoOrder: Headline {
   let operation: ClientOperation
