@@ -20,7 +20,7 @@ struct ScenarioLessonTests {
   @Test(arguments: [
     ("consul", "Cut off, A reads x under its lease; it steps down after 1.36 s"),
     ("zookeeper", "Cut off, C reads x by itself; it steps down after 10.2 s"),
-    ("kubernetes-lease", "A steps down; 4.19 s later B takes the lock: the lease has run out"),
+    ("kubernetes-lease", "Cut off, A steps down; 4.19 s later B takes the lock"),
     ("zab", "C may broadcast only once 2 of 3 have taken its history"),
     ("zab-leader-crash", "A leads, and not the higher B: its history is more recent"),
     ("viewstamped-view-change", "A crashes; 165 ms later B begins a new view: primaries take turns"),

@@ -56,7 +56,7 @@ struct LastingHarmTests: SpaceTimeCases {
            events: [{at: \(5 + seed)ms, partition: [[A, B], [others]]}, {at: \(30 + 5 * seed)ms, propose: x=1, to: A}]}
           """, seed: seed)
       let scene = try scene(run)
-      #expect(scene.title == "The network is cut; the request for x=1 waits \(570 - 5 * seed) ms, to the end")
+      #expect(scene.title == "A and B are cut off; the request for x=1 waits \(570 - 5 * seed) ms, to the end")
       expectTruth(of: scene, "seed \(seed)")
     }
   }

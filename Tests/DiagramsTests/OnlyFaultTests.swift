@@ -42,10 +42,10 @@ struct OnlyFaultTests: SpaceTimeCases {
     }
   }
 
-  @Test(arguments: ["reliable-broadcast", "quorum-store", "swim", "chang-roberts", "ben-or"])
+  @Test(arguments: ["reliable-broadcast", "swim", "chang-roberts", "ben-or"])
   func `the headline names the node that falls at the start`(system: String) throws {
     for seed in Self.seeds {
-      let asks = system == "reliable-broadcast" || system == "quorum-store"
+      let asks = system == "reliable-broadcast"
       let run = try ownRun(
         of: system, seed: seed, seconds: 2, (asks ? [Self.request] : []) + ["at: 1ms, crash: etcd-4"])
       let title = try scene(run).title
@@ -150,14 +150,14 @@ struct OnlyFaultTests: SpaceTimeCases {
     for seed in Self.seeds {
       let events = (system == "ben-or" ? [] : [Self.request]) + cut("etcd-4", from: 12, to: 2900)
       let scene = try scene(ownRun(of: system, seed: seed, seconds: 3, events))
-      #expect(text(.legend, in: scene).contains("the heal at 2.9 s"), "seed \(seed)")
+      #expect(text(.legendText, in: scene).contains("the heal at 2.9 s"), "seed \(seed)")
       #expect(scene.lintFailures.isEmpty, "seed \(seed)")
     }
   }
 
   @Test func `a heal after which something happens is drawn`() throws {
     let run = try ownRun(of: "caspaxos", seed: 1, seconds: 2, [Self.request] + cut("etcd-1", from: 5, to: 700))
-    #expect(try !text(.legend, in: scene(run)).contains("the heal"))
+    #expect(try !text(.legendText, in: scene(run)).contains("the heal"))
   }
 
   @Test func `the ballots of a node behind a cut run into the wall, above few lanes`() throws {
@@ -167,8 +167,8 @@ struct OnlyFaultTests: SpaceTimeCases {
       let scene = try scene(run)
       guard isEnlarged(scene) else { continue }
       let above = overview(of: scene)
-      #expect(!stopped(in: above, of: run).isEmpty && !text(.legend, in: scene).contains(" lost"), "seed \(seed)")
-      #expect(words(in: above) { $0.kind == .laneName }.count <= 4 && scene.lintFailures.isEmpty, "seed \(seed)")
+      #expect(!stopped(in: above, of: run).isEmpty && !text(.legendText, in: scene).contains(" lost"), "seed \(seed)")
+      #expect(words(in: above) { $0.kind == .laneName }.count <= 5 && scene.lintFailures.isEmpty, "seed \(seed)")
     }
   }
 

@@ -25,11 +25,11 @@ extension Story {
   private func readOfRefused() -> ReadsRefused? {
     guard !facts.isImported, facts.requests.count <= Self.remarkCount else { return nil }
     return facts.requests.lazy.compactMap { read -> ReadsRefused? in
-      guard read.succeeded, read.function.map(words.text) == "read", read.key != nil, let found = read.answered else {
+      guard read.succeeded, words.isRead(read), read.key != nil, let found = read.answered else {
         return nil
       }
       let writes = facts.requests.filter { $0.key == read.key && $0.value.map(words.text) == words.text(read.answer) }
-      guard writes.count == 1, writes[0].function.map(words.text) == "write", writes[0].isRefused,
+      guard writes.count == 1, words.isWrite(writes[0]), writes[0].isRefused,
         !writes[0].foundNodeDown, writes[0].attempts.count == 1, let refusal = writes[0].answered, refusal.at < found.at
       else { return nil }
       return ReadsRefused(write: writes[0], refusal: refusal, read: read, answer: found)

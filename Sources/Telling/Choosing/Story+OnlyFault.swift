@@ -35,7 +35,13 @@ extension Story {
       facts.messages.lostInAll == facts.messages.lost(to: .partition) + facts.messages.lost(to: .down),
       facts.cuts.allSatisfy({ $0.lost > 0 }), !facts.outages.contains(where: { $0.isFromStart && !$0.stretch.isOpen })
     else { return nil }
-    return OnlyFault(of: facts)
+    return onlyFault
+  }
+
+  /// Nil where there are more, or none.
+  var onlyFault: OnlyFault? {
+    guard facts.faults.count == 1 else { return nil }
+    return OnlyFault(outage: facts.outages.first, cut: facts.cuts.first, nodes: Count("nodes", facts.nodes.count))
   }
 
   /// Whether it strikes a leader, turns a client away, or stops or holds up a message by an instant. Of what is still so at the end it has to be there for half of the run.

@@ -29,7 +29,7 @@ extension Story {
     return outages.isEmpty && cuts.isEmpty
       ? nil
       : LeftWaiting(
-        request: request, all: unanswered, outages: outages, cuts: cuts, run: run, only: OnlyFault(of: facts))
+        request: request, all: unanswered, outages: outages, cuts: cuts, run: run, only: onlyFault)
   }
 
   /// At the end, so that a picture goes as far as the wait does.

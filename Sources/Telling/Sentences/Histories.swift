@@ -57,7 +57,7 @@ struct Answers: Remark {
     )
     if request.foundNodeDown { return say("", "“\(what)” finds \(name) down", ".") }
     guard request.succeeded else { return say("", "\(name) refuses “\(what)”", said.isEmpty ? "." : ": \(said).") }
-    guard request.function.map(words.text) == "read" else {
+    guard words.isRead(request) else {
       return say("", "\(name) acknowledges \(what)", "\(grounds(isRead: false, words)).\(delay)")
     }
     return say(
@@ -145,4 +145,10 @@ struct RequestsServed: Headline {
   }
 
   func wordings(in words: Wording) -> [String] { [Wording.capitalised(phrase)] }
+}
+
+extension Wording {
+  func isRead(_ request: ClientRequest) -> Bool { request.function.map { text($0) } == "read" }
+
+  func isWrite(_ request: ClientRequest) -> Bool { request.function.map { text($0) } == "write" }
 }

@@ -5,15 +5,9 @@ import Timelines
 /// The one outage or cut of a run, as it opens a headline: "A crashes", "A and B are cut off".
 struct OnlyFault: Sentence {
   /// One of the two is nil.
-  private let outage: Outage?
-  private let cut: Cut?
-  private let nodes: Count
-
-  /// Nil where there are more faults, or none.
-  init?(of facts: RunFacts) {
-    guard facts.faults.count == 1 else { return nil }
-    (outage, cut, nodes) = (facts.outages.first, facts.cuts.first, Count("nodes", facts.nodes.count))
-  }
+  let outage: Outage?
+  let cut: Cut?
+  let nodes: Count
 
   var stretch: Stretch { outage?.stretch ?? cut?.stretch ?? Stretch(from: .zero, to: .zero) }
 

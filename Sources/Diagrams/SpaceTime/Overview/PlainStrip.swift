@@ -250,7 +250,9 @@ struct PlainStrip {
     lines.removeAll(where: unfinished.contains)
     let facts = overview.story.facts
     let isOfManyLed = overview.story.mayRearrange && facts.hasRoles && facts.outages.allSatisfy(\.isDown)
-    let isOfManyPeers = overview.story.mayRearrange && !facts.hasRoles && facts.detections.isEmpty
+    // Where nodes suspect each other or break a rule, each loss may be why.
+    let isOfManyPeers =
+      overview.story.mayRearrange && !facts.hasRoles && facts.detections.isEmpty && facts.violations.isEmpty
     if !ticked.isEmpty, overview.story.showsIncidents || isOfManyLed || isOfManyPeers {
       heaped += leaveToWallsAndPauses()
     }
@@ -303,8 +305,8 @@ struct PlainStrip {
     let (story, lanes) = (overview.story, overview.order)
     let sent = Dictionary(grouping: story.facts.hasRoles ? [] : overview.arrows, by: \.departure)
     func isOfRound(_ arrow: Arrow) -> Bool {
-      arrow.messageClass == .append
-        || arrow.lie == nil && sent[arrow.departure]?.count { $0.type == arrow.type } ?? 0 >= lanes.count - 2
+      if story.facts.hasRoles { return arrow.messageClass == .append }
+      return arrow.lie == nil && sent[arrow.departure]?.count { $0.type == arrow.type } ?? 0 >= lanes.count - 2
     }
     let stopped = (lines + ticks.arrows).filter {
       $0.fate == .lost(.partition) && isOfRound($0) && !story.isStoppedWithoutWall($0, among: lanes)
