@@ -78,7 +78,7 @@ extension Story {
       return timeWithoutWrites(all)
     }
     guard run.isWhole else { return headline }
-    // One that is outbid before it can commit anything has not taken over.
+    // One that is outbid within a tenth of the time that it has taken to lead has not taken over.
     if let next = (headline as? LeaderFalls)?.fall.next, next.isDeposed, !facts.isImported, !caused.isEmpty,
       next.stretch.length * 10 < next.stretch.from - caused[0].from
     {

@@ -2,8 +2,8 @@ import Facts
 import Telling
 import Timelines
 
-/// The chain of what the headline is about, where timers or hearsay draw that out: a few messages far apart, in a run without leaders
-/// or coins.
+/// The chain of what the headline is about, or of a suspicion across a cut that stands for it, where timers or hearsay draw that out: a few
+/// messages far apart, in a run without leaders or coins.
 struct LongChain {
   /// In order of sending.
   let lines: [Arrow]

@@ -201,7 +201,7 @@ struct PlainStrip {
     return take(row, in: fewer)
   }
 
-  /// Where the cut is over by then, the node that it has kept at the edge gets half of all others on its far side, out of `row`; nil where that saves no knots.
+  /// Where the cut is over by then, the node that it has kept at the edge gets half of all others on its far side, out of `row`; nil where that hardly shortens its lines.
   private func enlargement(of window: ZoomWindow, spreading row: Bystanders) -> ZoomPanel? {
     let (story, order) = (overview.story, overview.order)
     guard let zoom = zooms.first, let cut = story.facts.cuts.first, cut.stretch.to < zoom.part.from,
