@@ -38,12 +38,31 @@ public struct Timeline: Hashable, Sendable {
   /// A run in which nothing has happened yet. Two nodes of one name make a file that cannot be read back.
   public init(nodes: [String]) { self.nodes = nodes }
 
-  /// The same run with other names for its nodes, in the same order.
+  /// The same run with other names for its nodes, in the same order; in the texts by which nodes speak of each other too. O(events).
   package func renamed(_ names: [String]) -> Timeline {
     precondition(names.count == nodes.count, "\(names.count) names for \(nodes.count) nodes")
     var renamed = self
     renamed.nodes = names
+    // The longest first: one name may begin with another.
+    let changes = zip(nodes, names).sorted { $0.0.count > $1.0.count }
+    for label in labelsNamingNodes {
+      renamed.table.replace(label, by: changes.reduce(text(label)) { $0.replacing($1.0, with: $1.1) })
+    }
     return renamed
+  }
+
+  /// The keys of notes that are about another node. Where a simulation has such notes, their texts, and those of its timers and messages.
+  private var labelsNamingNodes: [LabelID] {
+    let names = Set(nodes)
+    let notes = events.indices.filter { index in
+      events[index].kind == .note && key(ofEvent: index).map { names.contains(text($0)) } == true
+    }
+    var labels = Set(notes.compactMap(key(ofEvent:)))
+    if case .simulated = header.source, !notes.isEmpty {
+      labels.formUnion(notes.map { events[$0].label } + messages.map(\.detail))
+      labels.formUnion(events.lazy.filter { $0.kind == .timer }.map(\.label))
+    }
+    return labels.sorted { $0.index < $1.index }
   }
 
   /// Every text that events and messages point at; the first is empty.
@@ -87,6 +106,13 @@ public struct Timeline: Hashable, Sendable {
     texts.append(text)
     indices[text] = UInt32(index)
     return LabelID(index)
+  }
+
+  /// Where another label has that text already, that one is found by it.
+  mutating func replace(_ label: LabelID, by text: String) {
+    indices[texts[Int(label.index)]] = nil
+    texts[Int(label.index)] = text
+    if indices[text] == nil { indices[text] = UInt32(label.index) }
   }
 
   @usableFromInline static func == (left: LabelTable, right: LabelTable) -> Bool { left.texts == right.texts }
