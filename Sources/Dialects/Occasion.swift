@@ -66,6 +66,8 @@ public enum Occasion: Hashable, Sendable {
     case write
     /// A client's read is answered.
     case read
+    /// A client's read finds the values of two writes.
+    case siblings
     /// A node tells others different things.
     case equivocation
     /// A node suspects or convicts another.

@@ -81,8 +81,12 @@ extension Dialect {
   package func stageMachine(of timeline: Timeline) -> StateMachine? {
     var form = MachineForm()
     form.states = stages
+    form.subject = hasStagesOfPeers ? .peer : nil
     return machine(form, of: timeline)
   }
+
+  /// Whether its ``stages`` are what a node makes of other nodes.
+  package var hasStagesOfPeers: Bool { stages.contains { $0.detail == .peer } }
 
   private func machine(_ form: MachineForm, of timeline: Timeline) -> StateMachine? {
     let states = form.states.filter { state in

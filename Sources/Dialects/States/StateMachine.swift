@@ -20,6 +20,8 @@ public struct StateMachine: Hashable, Sendable {
     case value
     /// The era of its message: "preparing b2".
     case era
+    /// The other nodes that it is about: "suspects F". A node then has a stage for each of them, as with ``Subject/peer``.
+    case peer
   }
 
   /// Of what a node has several at once, each in a state of its own. Raw values are the words of a dialect's file.

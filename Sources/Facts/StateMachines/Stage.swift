@@ -13,12 +13,15 @@ package struct Stage: Hashable, Sendable {
   package var words: [String]
   /// "x", "b2"; may be empty.
   package var detail = ""
+  /// Of a stage `with: peer`: the nodes that it is about, in node order. With other ones another stage begins.
+  package var peers: [NodeID] = []
 
   package init(of node: NodeID, from: Instant, to: Instant, _ look: StateLook, _ words: [String]) {
     (self.node, self.from, self.to, self.look, self.words) = (node, from, to, look, words)
   }
 
-  /// Those of a whole run that take time, by their beginnings; none where nodes enter stages more than `most` times. O(events).
+  /// Those of a whole run that take time, by their beginnings; none where nodes enter stages more than `most` times, however
+  /// often their peers change. O(events), and O(nodes) for each note of a node with peers.
   ///
   /// A node is in no stage about a value that it has committed: it only helps others with that. An answer ends none while the node
   /// owes another; each costs O(requests).
@@ -26,7 +29,7 @@ package struct Stage: Hashable, Sendable {
     let (timeline, dialect) = (facts.timeline, facts.dialect)
     guard let machine = dialect.stageMachine(of: timeline) else { return [] }
     var reader = StateReader(timeline, machine, dialect)
-    var stages: [Stage] = []
+    var (stages, entries) = ([Stage](), 0)
     // By node: its state, and the place of its stage where that state is not plain.
     var current = timeline.nodes.map { _ in (state: 0, place: Int?.none) }
     var committed = timeline.nodes.map { _ in Set<LabelID>() }
@@ -34,7 +37,8 @@ package struct Stage: Hashable, Sendable {
       let node = Int(event.node.index)
       let (before, place) = current[node]
       if event.kind == .commit { committed[node].insert(timeline.entries[event.entry].value) }
-      let entered = reader.read(event, index, state: before)?.state
+      let mayChangePeers = machine.subject == .peer && [.detect, .note].contains(event.kind)
+      let entered = reader.read(event, index, state: before)?.state ?? (mayChangePeers ? before : nil)
       let forgets = [.crash, .stop].contains(event.kind) && !machine.states[before].isStored || timeline.isWipe(index)
       guard let next = forgets ? 0 : entered,
         event.kind != .response || !facts.owesAnswer(event.node, after: event.time)
@@ -44,14 +48,18 @@ package struct Stage: Hashable, Sendable {
       let words = state.word.count > state.key.count ? [state.word, state.key] : [state.word]
       var stage = Stage(of: event.node, from: event.time, to: timeline.header.end, state.look, words)
       stage.detail = state.detail.map { timeline.words(for: $0, of: event, facts) } ?? ""
+      stage.peers = state.detail == .peer ? reader.subjects(of: event.node, in: next).map(NodeID.init) : []
+      let goesOn = next == before && place.map { stages[$0].detail } == stage.detail
       if let place {
         // Every message of a broadcast says it again.
-        if next == before, stages[place].detail == stage.detail { continue }
+        if goesOn, stages[place].peers == stage.peers { continue }
         stages[place].to = event.time
       }
       current[node] = (next, state.look == .plain ? nil : stages.count)
-      if state.look != .plain { stages.append(stage) }
-      if stages.count > most { return [] }
+      guard state.look != .plain else { continue }
+      stages.append(stage)
+      entries += goesOn ? 0 : 1
+      if entries > most { return [] }
     }
     return stages.filter { $0.from < $0.to }
   }
@@ -59,6 +67,7 @@ package struct Stage: Hashable, Sendable {
 
 extension Timeline {
   fileprivate func words(for detail: StateMachine.Detail, of event: Event, _ facts: RunFacts) -> String {
+    if detail == .peer { return "" }
     if detail == .value {
       let said = text(said(by: event))
       let number = said.split { " :,".contains($0) }.first { $0.contains(where: \.isNumber) }

@@ -72,6 +72,11 @@ struct StateReader {
 
   // MARK: Subjects
 
+  /// The numbers of the subjects that a node has in a state other than the first, in order.
+  func subjects(of node: NodeID, in state: Int) -> [Int] {
+    machine.subject == nil ? [] : subjects[Int(node.index)].filter { $0.value == state }.keys.sorted()
+  }
+
   /// Nil for an event that is about none.
   private func subject(of event: Event, _ index: Int) -> Int? {
     switch (machine.subject, event.kind) {
