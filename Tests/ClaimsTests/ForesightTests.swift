@@ -48,7 +48,12 @@ struct ForesightTests {
         let verdicts: [any Remark] = then.facts.milestones.filter(then.facts.isWrongVerdict).map {
           TakesStep(milestone: $0)
         }
-        let picked = outages + forks + verdicts
+        // So does the suspect whose case is followed.
+        let suspect = story.followedSuspect
+        let ofCase: [any Remark] =
+          then.facts.milestones.filter { $0.peer ?? $0.node == suspect }.map { TakesStep(milestone: $0) }
+          + then.facts.detections.filter { $0.suspect == suspect }.map { Accuses(detection: $0, messages: []) }
+        let picked = outages + forks + verdicts + ofCase
         let joined =
           then.withWakingToldOnce(then.withLikesToldOnce(then.allRemarks()))
           + faultsTogether(at: remark.at, in: then)

@@ -18,13 +18,31 @@ extension Story {
       guard !facts.faults.isEmpty, let gap = facts.longestServiceGap else { return served }
       return servesNobody(in: gap) ?? served
     }
-    return readOfRefused() ?? readMeetsWrite() ?? RequestsServed.of(facts)
+    guard !facts.isImported, facts.requests.count <= Self.fewRequests else {
+      return readMeetsWrite() ?? RequestsServed.of(facts)
+    }
+    let siblings = facts.requests.allSatisfy(\.succeeded) ? facts.requests.lazy.compactMap(readsSiblings).first : nil
+    return readOfRefused() ?? siblings ?? readMeetsWrite() ?? RequestsServed.of(facts)
   }
 
-  /// Among a few requests, the first read that finds what only a refused one has written.
+  /// Among more, no one read is what a run is about.
+  private static let fewRequests = 7
+
+  /// Nil unless it is a read that is answered with the values of two writes, each of which only one request has asked for.
+  func readsSiblings(_ read: ClientRequest) -> ReadsSiblings? {
+    guard read.succeeded, words.isRead(read), read.key != nil, let answer = read.answered else { return nil }
+    let found = words.siblings(in: read)
+    let writes = facts.requests.filter { words.isWrite($0) && $0.key == read.key }
+    let own = writes.filter { $0.value.map { found.contains(words.text($0)) } == true }
+    guard found.count == 2, own.count == 2, own[0].value != own[1].value,
+      !writes.contains(where: { $0.value.map(words.text) == words.text(read.answer) })
+    else { return nil }
+    return ReadsSiblings(read: read, answer: answer, first: own[0], second: own[1])
+  }
+
+  /// The first read that finds what only a refused one has written.
   private func readOfRefused() -> ReadsRefused? {
-    guard !facts.isImported, facts.requests.count <= Self.remarkCount else { return nil }
-    return facts.requests.lazy.compactMap { read -> ReadsRefused? in
+    facts.requests.lazy.compactMap { read -> ReadsRefused? in
       guard read.succeeded, words.isRead(read), read.key != nil, let found = read.answered else {
         return nil
       }

@@ -133,7 +133,8 @@ extension Story {
       return detection == slowest
         || counts[detection.suspect, default: 0] <= (detection.suspect == slowest?.suspect || isEcho ? 1 : 2)
     }
-    return (isEcho ? withoutRepeatsBehindCut(told) : told).prefix(4).enumerated().map { index, detection in
+    let few = suspicionOfCase.map { [$0] } ?? (isEcho ? withoutRepeatsBehindCut(told) : told)
+    return few.prefix(4).enumerated().map { index, detection in
       Draft(
         Accuses(detection: detection, messages: detection.evidence.map(facts.message)), at: detection.at,
         node: detection.node, Weight.detection(index))
@@ -146,7 +147,7 @@ extension Story {
     var accusers: Set<NodeID> = []
     return detections.filter { detection in
       let isAcross = facts.cuts.contains {
-        $0.stretch.from < detection.at && $0.separates(detection.suspect, from: detection.node)
+        $0.stretch.holds(at: detection.at) && $0.separates(detection.suspect, from: detection.node)
       }
       return !isAcross || !detection.evidence.isEmpty || accusers.insert(detection.node).inserted
         || detection.suspect == step?.peer ?? step?.node

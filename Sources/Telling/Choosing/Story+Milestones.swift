@@ -7,7 +7,7 @@ import Timelines
 extension Story {
   /// A wrong verdict; else the first of the weightiest kind, unless a crash overtakes it.
   func milestone() -> (any Headline)? {
-    let heading = facts.milestones.filter {
+    let heading = milestonesToTell.filter {
       (tells($0) == .headline || tells($0) == .calm && isCalm) && namesOnlyShown($0)
     }
     if let wrong = heading.first(where: declaresRunningDown) {
@@ -178,12 +178,13 @@ extension Story {
     return (round.count > 3 ? round.prefix(1) + round.suffix(1) : milestones.prefix(3)).map { TakesStep(milestone: $0) }
   }
 
-  /// A few of each kind.
+  /// A few of each kind; of a case that is followed, one.
   func milestoneRemarks() -> [Draft] {
-    let told = facts.milestones.filter { tells($0) != .never && namesOnlyShown($0) }
+    let told = milestonesToTell.filter { tells($0) != .never && namesOnlyShown($0) }
     let kinds = Dictionary(grouping: told, by: \.rank).sorted { $0.key < $1.key }
+    let most = followedSuspect == nil ? Int.max : 1
     return kinds.flatMap { rank, milestones in
-      samples(of: milestones).enumerated().map { index, step in
+      samples(of: milestones).prefix(most).enumerated().map { index, step in
         let tells = tells(step.milestone)
         let weight = Weight.milestone(rank: rank, index: index, canHead: tells == .headline)
         let less = tells == .calm && !isCalm || tells == .headline && areStepsRoutine ? Weight.lessForRoutineStep : 0

@@ -18,6 +18,7 @@ extension Story {
     // So is what others do in place of the node that is struck: it weighs more than how long that one takes.
     var ways: [(any Headline)?] =
       keepsReason && !isOfStruck ? [] : [answer(awaiting: fault), decision(awaiting: fault)]
+    if keepsReason, let step = (lesson as? TakesStep)?.milestone { ways.append(self.step(step, awaiting: fault)) }
     if isOfStruck && fault.stretch.from <= outcome.at || bears(fault, on: outcome.at),
       (lesson as? DecideBy)?.decision.nodes.count != facts.nodes.count
     {
@@ -30,7 +31,7 @@ extension Story {
   }
 
   /// The only fault, where nothing else goes wrong: no clock, no disk, no liar and no other loss. Not that a node merely starts late.
-  private var onlyTrouble: OnlyFault? {
+  var onlyTrouble: OnlyFault? {
     guard facts.liars.isEmpty, facts.adversary == nil, facts.clocks.isEmpty, facts.diskFaults.isEmpty,
       facts.messages.lostInAll == facts.messages.lost(to: .partition) + facts.messages.lost(to: .down),
       facts.cuts.allSatisfy({ $0.lost > 0 }), !facts.outages.contains(where: { $0.isFromStart && !$0.stretch.isOpen })
@@ -89,6 +90,19 @@ extension Story {
       (fault.stretch.to - max(fault.stretch.from, request.arrival)) * 2 > answer.at - request.arrival
     else { return nil }
     return AnswerAwaitsRelief(fault: fault, request: request, answer: answer)
+  }
+
+  /// Where it is the first decision, and is brought about by a message that a fault would have stopped, which has taken most of the time since
+  /// the only request.
+  private func step(_ step: Milestone, awaiting fault: OnlyFault) -> StepAwaitsRelief? {
+    guard facts.requests.count == 1, let asked = facts.requests.first?.arrival, !fault.stretch.isOpen,
+      let first = facts.decided.first, (first.node, first.at) == (step.node, step.at), fault.stretch.to <= step.at,
+      bears(fault, on: step.at), (fault.stretch.to - max(fault.stretch.from, asked)) * 2 > step.at - asked,
+      let cause = facts.events(from: step.at, to: step.at).first(where: { $0.kind == .receive && $0.node == step.node })
+    else { return nil }
+    let source = facts.message(cause.message).source
+    let wasOutOfReach = fault.cut?.separates(source, from: step.node) ?? fault.struck.contains(source)
+    return wasOutOfReach ? StepAwaitsRelief(fault: fault, milestone: step) : nil
   }
 
   /// Where all decide alike, and just those that the fault strikes do so when it is over.

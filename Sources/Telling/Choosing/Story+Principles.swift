@@ -42,6 +42,7 @@ extension Story {
     if let type = (remark as? Sends)?.sending.type { return .sending(facts.text(type)) }
     if let type = (remark as? Gathers)?.gathering.type { return .count(facts.text(type)) }
     if let answer = remark as? Answers, answer.request.succeeded {
+      if readsSiblings(answer.request) != nil { return .moment(.siblings) }
       return .moment(facts.isRead(answer.request) ? .read : .write)
     }
     // A leader that could commit no more is missed already.

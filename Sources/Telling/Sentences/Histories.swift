@@ -117,6 +117,24 @@ struct ReadsRefused: Headline {
   }
 }
 
+/// "A reads both x=1 and x=2: neither write knew of the other."
+struct ReadsSiblings: Headline {
+  let read: ClientRequest
+  let answer: ClientRequest.Attempt
+  /// The writes, in the order in which they were asked for.
+  let first: ClientRequest
+  let second: ClientRequest
+
+  func wordings(in words: Wording) -> [String] {
+    let both = [first, second].map { words.text($0.text, limit: 24) }.joined(separator: " and ")
+    return ["\(words.name(answer.node)) reads both \(both)", "A read finds two values"].map {
+      $0 + ": neither write knew of the other"
+    }
+  }
+
+  func title(in words: Wording) -> String? { TakesStep.longest(of: wordings(in: words)) }
+}
+
 /// "No order explains “read 2 or 3”."
 struct FitsNoOrder: Headline {
   let operation: ClientOperation
@@ -151,4 +169,7 @@ extension Wording {
   func isRead(_ request: ClientRequest) -> Bool { request.function.map { text($0) } == "read" }
 
   func isWrite(_ request: ClientRequest) -> Bool { request.function.map { text($0) } == "write" }
+
+  /// The values in the answer to a read: "1 or 2" has two.
+  func siblings(in read: ClientRequest) -> [String] { text(read.answer).split(separator: " or ").map(String.init) }
 }

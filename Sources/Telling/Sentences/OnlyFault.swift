@@ -75,6 +75,21 @@ struct AnswerAwaitsRelief: Headline {
   func title(in words: Wording) -> String? { TakesStep.longest(of: wordings(in: words)) }
 }
 
+/// "D and E are cut off; C commits only after the heal".
+struct StepAwaitsRelief: Headline {
+  let fault: OnlyFault
+  let milestone: Milestone
+
+  func wordings(in words: Wording) -> [String] {
+    let deed = TakesStep(milestone: milestone).wordings(in: words)[1]
+    let relief =
+      fault.outage.map { "\(words.name($0.node)) \($0.kind == .pause ? "wakes" : "is back")" } ?? fault.relief
+    return ["\(fault.opening(in: words)); \(deed) only after \(relief)", "\(deed) only after \(relief)"]
+  }
+
+  func title(in words: Wording) -> String? { TakesStep.longest(of: wordings(in: words)) }
+}
+
 /// "E is cut off, and decides “commit” only after the heal".
 struct DecisionAwaitsRelief: Headline {
   let fault: OnlyFault
