@@ -182,9 +182,52 @@ struct OnlyFaultTests: SpaceTimeCases {
     }
   }
 
-  @Test func `behind a cut, SWIM enlarges a probe in which messages arrive`() throws {
+  @Test func `a ballot that a cut outlasts has no overview, unless a client comes later`() throws {
+    let events = ["at: 10ms, propose: x, to: etcd-1"] + cut("etcd-2", from: 14, to: 400)
+    var alone = 0
     for seed in Self.seeds {
-      let run = try ownRun(of: "swim", seed: seed, seconds: 3, cut("etcd-2", from: 200, to: 900))
+      let once = try scene(ownRun(of: "paxos", seed: seed, seconds: 1, events))
+      alone += isEnlarged(once) ? 0 : 1
+      let twice = try scene(ownRun(of: "paxos", seed: seed, seconds: 1, events + ["at: 300ms, propose: y, to: etcd-3"]))
+      #expect(isEnlarged(twice) || runsDown(twice), "seed \(seed)")
+    }
+    #expect(alone > Self.seeds.count / 2)
+  }
+
+  @Test func `a commit waits for a heal only if it does not come without one`() throws {
+    var found = 0
+    for (seed, side) in zip(0..<60 as Range<UInt64>, repeatElement(["D, E", "C", "C, D"], count: 20).joined()) {
+      let events = "{at: 10ms, propose: t, to: A}, {at: \(15 + seed % 20)ms, partition: [[\(side)], [others]]}"
+      func facts(_ heal: String) throws -> RunFacts {
+        let text = "{protocol: paxos-commit, nodes: [A, B, C, D, E], duration: 1s, events: [\(events)\(heal)]}"
+        return RunFacts(of: try run(written: text, seed: seed), in: library)
+      }
+      let healed = try facts(", {at: \(140 + 4 * seed)ms, heal: all}")
+      guard Caption(of: healed).headline.contains(/s( in the leader’s place)? only after the heal/) else { continue }
+      found += 1
+      #expect(try facts("").decided.first?.at ?? .never > healed.decided[0].at, "seed \(seed)")
+    }
+    #expect(found > 5)
+  }
+
+  @Test func `a read that finds two values is the lesson, and its remark says why`() throws {
+    var found = 0
+    for seed in 0..<20 as Range<UInt64> {
+      let events = [
+        Self.request, "at: 200ms, propose: x=2, to: etcd-\(1 + seed % 4)", "at: 400ms, propose: get x, to: etcd-5",
+      ]
+      let facts = RunFacts(of: try ownRun(of: "quorum-store", seed: seed, seconds: 1, events), in: library)
+      let (caption, areBoth) = (Caption(of: facts), facts.text(facts.requests[2].answer).contains("or"))
+      found += areBoth ? 1 : 0
+      #expect(caption.headline.hasSuffix("neither write knew of the other") == areBoth, "seed \(seed)")
+      #expect(caption.callouts.contains { $0.principle?.contains("to merge") == true } == areBoth, "seed \(seed)")
+    }
+    #expect((1..<20).contains(found))
+  }
+
+  @Test func `behind a long cut, SWIM enlarges a probe in which messages arrive`() throws {
+    for seed in Self.seeds {
+      let run = try ownRun(of: "swim", seed: seed, seconds: 3, cut("etcd-2", from: 200, to: 1400))
       let scene = try scene(run)
       let arrived = run.events.filter { $0.kind == .receive && isEnlarged($0.node, at: $0.time, of: run, in: scene) }
       #expect(arrived.count >= 2, "seed \(seed)")

@@ -39,6 +39,11 @@ machine:
     - {from: suspecting, to: trusting, cause: hears a refutation}
     - {from: suspecting, to: excluding, cause: no refutation in time}
     - {from: excluding, to: trusting, cause: hears of a return}
+# The same along a lane: the worst that a member makes of any other.
+stages:
+  - {state: trusts, enters: [{event: note, code: [hears-cleared, hears-alive]}, {event: restart}]}
+  - {state: suspects, look: trying, with: peer, enters: [{event: detect}, {event: note, code: hears-suspected}]}
+  - {state: holds … dead, look: ruling, with: peer, enters: [{event: note, code: [declares-dead, hears-dead]}]}
 rules:
   - no receive before its send
   - every receive has a send

@@ -2,8 +2,7 @@ import Facts
 import Telling
 import Timelines
 
-/// The chain of what the headline is about, or of a suspicion across a cut that stands for it, where timers or hearsay draw that out: a few
-/// messages far apart, in a run without leaders or coins.
+/// The chain of what the headline is about, where timers or hearsay draw that out: a few messages far apart, in a run without leaders or coins.
 struct LongChain {
   /// In order of sending.
   let lines: [Arrow]
@@ -24,7 +23,7 @@ struct LongChain {
     else { return nil }
     let chains = CausalChains(in: story)
     let told = chains.toldSteps
-    guard let goal = Self.goal(among: told, chains, in: story) else { return nil }
+    guard let goal = told.first else { return nil }
     var (steps, lines) = ([goal], chains.chain(to: goal))
     // Remarks on the steps of the chain bring their own chains, and so do those on timeouts that the same step sets off.
     for step in told where step != goal {
@@ -48,7 +47,10 @@ struct LongChain {
     let sequel = chains.sequel(of: goal).filter {
       told.contains($0.arrival) || peers.contains($0.target) && $0.fate == .received
     }
-    lines = (lines + sequel.filter { !lines.contains($0) }).inOrderOfSending
+    // A ribbon would else change for no reason right beside the verdict.
+    let near = (goal.at - story.typicalLatency * CausalChains.reach)...(goal.at + story.typicalLatency * 4)
+    let news = story.showsOpinions && !hasAllRemarks ? story.bringersOfNews(among: story.arrows) : []
+    lines = Array(Set(lines + sequel + news.filter { near.contains($0.end) })).inOrderOfSending
     let own =
       lines.flatMap { [$0.start, $0.end] } + timeouts.flatMap { [$0.setting.at, $0.expiry.at] } + steps.map(\.at)
     guard (2...CausalChains.crowd).contains(lines.count), let first = own.min(), let last = own.max(),
@@ -65,18 +67,6 @@ struct LongChain {
     window = ZoomWindow(
       from: max(instants.reduce(first, min) - (hasAllRemarks ? half : story.typicalLatency), story.from),
       to: min(instants.reduce(last, max) + (hasAllRemarks ? half : story.typicalLatency * 4), story.to))
-  }
-
-  /// The weightiest step. Where a node has been alone behind a cut, its chain is stubs at a wall: then a suspicion on the other side stands
-  /// for it, in which messages arrive.
-  private static func goal(among told: [NodeStep], _ chains: CausalChains, in story: DrawnRun) -> NodeStep? {
-    func arrivals(before step: NodeStep) -> Int { chains.chain(to: step).count { !$0.isLost } }
-    guard let first = told.first, !story.facts.cuts.isEmpty,
-      arrivals(before: first) < 2
-    else { return told.first }
-    let suspicions = told.filter { step in story.facts.detections.contains { $0.node == step.node && $0.at == step.at }
-    }
-    return suspicions.first { arrivals(before: $0) >= 2 } ?? first
   }
 }
 

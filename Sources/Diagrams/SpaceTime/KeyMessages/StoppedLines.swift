@@ -35,6 +35,24 @@ struct StoppedLines {
     return Set(apart.map(\.1.message))
   }
 
+  /// Where each is to another node: those that leave from a lane beside their wall, as many as stand apart.
+  func besideWalls(on time: TimeMap) -> [Arrow] {
+    var last: [NodeID: Double] = [:]
+    return atWalls.inOrderOfSending.filter { line in
+      guard let place = lanes.firstIndex(of: line.source), lanes.way(of: line) != 0 else { return false }
+      let (next, start) = (lanes[place + lanes.way(of: line).signum()], time.position(line.start))
+      guard
+        story.facts.cuts.contains(where: { $0.stretch.holds(at: line.start) && $0.separates(line.source, from: next) }),
+        start - (last[line.source] ?? -.infinity) >= Self.apart
+      else { return false }
+      last[line.source] = start
+      return true
+    }
+  }
+
+  /// In pixels: crosses that are closer together are a fringe.
+  private static let apart = 16.0
+
   /// Of each step of each ballot, the shortest line, if it passes two lanes at most.
   /// That these die is why a proposer has no quorum, or why others do not hear of its decision.
   var firstOfBallots: [Arrow] {

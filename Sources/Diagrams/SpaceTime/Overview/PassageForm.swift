@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Scenes
 import Telling
@@ -10,7 +11,7 @@ struct PassageForm {
   private let bystanders: Bystanders?
   @Boxed private var whole: DrawnRun
 
-  /// Nil where a cut does more than abort a transaction, or where a remark, an outage, a client, an election or a loss by chance lies outside the enlargement,
+  /// Nil where a cut does more than abort a transaction or outlast all messages of a decision, or where a remark, an outage, a client, an election or a loss by chance lies outside the enlargement,
   /// but for an aftermath or the end of such a cut; or a client in a tear; or where nobody can write to the end, long after it.
   init?(_ zoom: ZoomPanel, under overview: Overview, in whole: DrawnRun) {
     let (facts, shown) = (whole.facts, zoom.shown.from...zoom.shown.to)
@@ -19,13 +20,14 @@ struct PassageForm {
     let told = overview.callouts.filter { !$0.isAftermath && !heals.contains($0.at) }
     let sequels =
       facts.outages.filter { !$0.stretch.isOpen }.map(\.stretch.to) + facts.requests.flatMap(\.attempts).map(\.at)
+    let isDecided = whole.isDecidedBesideCut(during: shown)
     // What follows when all that the headline says has happened need not be seen.
     let isOver = overview.story.caption.callouts.last?.isAftermath == true
     let instants =
       told.map(\.at) + changes + facts.outages.map(\.stretch.from) + facts.notes.map(\.at)
-      + facts.unwritable.filter(\.isOpen).map { $0.to - whole.typicalLatency * 4 }
+      + facts.unwritable.filter { $0.isOpen && !isDecided }.map { $0.to - whole.typicalLatency * 4 }
       + sequels.filter { !isOver || $0 <= shown.upperBound }
-    guard !whole.keepsEnds, facts.cuts.isEmpty || whole.isAbortedByCut(during: shown),
+    guard !whole.keepsEnds, facts.cuts.isEmpty || isDecided || whole.isAbortedByCut(during: shown),
       instants.allSatisfy(shown.contains),
       !facts.requests.flatMap(\.attempts).contains(where: { shown.contains($0.at) && zoom.frame.time.isFolded($0.at) }),
       whole.arrows.allSatisfy({ !$0.isLost || $0.isDoomed || zoom.arrows.contains($0) }),
@@ -69,6 +71,15 @@ struct PassageForm {
 }
 
 extension DrawnRun {
+  /// Whether its only fault is a cut that lasts beyond that time, in which its one value is decided and all its messages leave: an overview
+  /// would be a wall between empty lanes.
+  fileprivate func isDecidedBesideCut(during time: ClosedRange<Instant>) -> Bool {
+    dialect.capabilities.has(.decree) && facts.faults.count == 1
+      && facts.cuts.first?.stretch.to ?? .zero > time.upperBound
+      && !facts.decided.isEmpty && time.contains(facts.decided[0].at)
+      && arrows.map(\.start).allSatisfy(time.contains)
+  }
+
   /// Whether its only cut begins in that time, and its transaction is aborted then with no prepared node left waiting: how long one waits,
   /// only an overview shows to scale.
   fileprivate func isAbortedByCut(during time: ClosedRange<Instant>) -> Bool {

@@ -256,6 +256,7 @@ struct PlainStrip {
     if !ticked.isEmpty, overview.story.showsIncidents || isOfManyLed || isOfManyPeers {
       heaped += leaveToWallsAndPauses()
     }
+    if overview.story.showsOpinions, !ticked.isEmpty { heaped += leaveToOpinions() }
     let isOneLine = (overview.story.showsIncidents || overview.story.mayRearrange) && isEnlarged && hiddenVotes.isEmpty
     if !isOneLine {
       leftOut = Self.legend(
@@ -321,6 +322,18 @@ struct PlainStrip {
     ticks = ticks.removing(stopped + waiting)
     lines = (lines.filter { !stopped.contains($0) } + kept).inOrderOfSending
     return stopped.filter { !kept.contains($0) } + waiting
+  }
+
+  /// Ribbons say what comes of all probes, and ticks would be a fringe on them. What stays are the probes from the lanes beside a wall into that,
+  /// the messages of which remarks tell, and ticks for losses by chance, which nothing else would show. Returns the messages that are no longer drawn.
+  private mutating func leaveToOpinions() -> [Arrow] {
+    let (all, lanes) = (lines + ticks.arrows, overview.order)
+    let probes = all.filter { $0.messageClass == .append && !overview.isCrowdedOut($0, on: lanes) }
+    let stopped = StoppedLines(among: probes, on: lanes, of: overview.story).besideWalls(on: overview.time)
+    let kept = stopped + overview.story.bringersOfNews(among: all)
+    let losses = all.filter { $0.isLostByChance && overview.story.contains($0.end) }
+    (lines, ticks) = (kept.inOrderOfSending, RoundTicks().adding(losses))
+    return Array(Set(all).subtracting(kept + losses)).inOrderOfSending
   }
 
   /// Where somebody leads, ticks show who hears from it. Those of elections would be heaps on pills and ribbons, as would those of rounds with coins.

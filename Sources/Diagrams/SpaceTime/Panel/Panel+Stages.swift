@@ -19,6 +19,8 @@ extension Panel {
   static let ribbonOfStages = 6.8
   /// Half of the band of a stage that has no ribbon.
   static let quietStage = 5.0
+  /// In pixels: words that begin within this of a sign are read with it.
+  private static let reachOfSign = 30.0
   /// In pixels, with its outline.
   private static let largestHead = (length: 10.0, half: 4.5)
 
@@ -33,8 +35,8 @@ extension Panel {
       let isDisputed = staged.contains {
         $0.node != node && $0.stretch.words == stretch.words && $0.stretch.detail != stretch.detail
       }
-      let detailed = stretch.words.map { "\($0) \(stretch.detail)" } + (isDisputed ? [stretch.detail] : [])
-      return ((stretch.detail.isEmpty ? [] : detailed) + stretch.words).lazy.compactMap { text in
+      let disputed = isDisputed && !stretch.isOpinion && !stretch.detail.isEmpty ? [stretch.detail] : []
+      return (stretch.detailedWords + disputed + stretch.plainWords).lazy.compactMap { text in
         let width = canvas.width(text, size: Metrics.smallSize, weight: .semibold)
         guard let gap = gaps.first(where: { $0.upperBound - $0.lowerBound >= width + 8 }) else { return nil }
         let start = gap.lowerBound + min(10, (gap.upperBound - gap.lowerBound - width) / 2)
@@ -88,12 +90,14 @@ extension Panel {
     }
   }
 
-  /// Whether the ribbon that begins at a step says the value which the words of that would.
+  /// Whether the ribbon that begins at a step or a suspicion says the value or the suspect which the words of that would.
   func stageSays(_ mark: MarkLayout) -> Bool {
-    mark.isMilestone
+    (mark.isMilestone || mark.kind == .detection)
       && stageLabels.contains { label in
         let value = label.stretch.detail
-        return label.node == mark.node && label.stretch.from == mark.at && label.text.hasSuffix(value)
+        // Behind a tear, the words of a ribbon are far from its beginning.
+        let isNear = mark.isMilestone || label.extent.lowerBound - axes.time.position(mark.at) < Self.reachOfSign
+        return isNear && label.node == mark.node && label.stretch.from == mark.at && label.text.hasSuffix(value)
           && mark.words.first?.hasSuffix(" " + value) == true
       }
   }
@@ -130,6 +134,20 @@ extension Panel {
     else { return look.tint(theme) }
     return story.facts.liars.isEmpty ? theme.clientFill : theme.failFill
   }
+}
+
+extension Lane.Stretch {
+  /// Where the word of a stage has it, its detail stands there, and not at the end.
+  private static let blank = "…"
+
+  /// "accepted x", "holds F dead"; none without a detail.
+  fileprivate var detailedWords: [String] {
+    detail.isEmpty
+      ? [] : words.map { $0.contains(Self.blank) ? $0.replacing(Self.blank, with: detail) : "\($0) \(detail)" }
+  }
+
+  /// "accepted", "holds some dead".
+  fileprivate var plainWords: [String] { words.map { $0.replacing(Self.blank, with: "some") } }
 }
 
 extension StateLook {
@@ -182,7 +200,7 @@ extension Legend {
     return quietEntries(panels)
       + panels.flatMap(\.stagedStretches).compactMap { _, stretch in
         guard case .staged(let look) = stretch.condition, named.insert(stretch.words).inserted else { return nil }
-        return Page.LegendEntry(words: stretch.words[0], swatchWidth: 14) { canvas, point in
+        return Page.LegendEntry(words: stretch.plainWords[0], swatchWidth: 14) { canvas, point in
           let swatch = Rect(center: point + Point(7, 0), width: 14, height: 15)
           look.draw(ribbon: swatch, look.tint(canvas.theme), .down, of: nil, on: &canvas)
         }

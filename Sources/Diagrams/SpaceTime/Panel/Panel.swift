@@ -255,8 +255,14 @@ struct Panel {
     return drawLabels(on: &canvas, avoiding: marks)
   }
 
-  /// The signs that are left out with their messages.
+  /// The signs that are left out with their messages; and those that give way to a ribbon which does not say them, as they are about no peer.
   var sparedSigns: [Sign] {
+    if story.showsOpinions {
+      return Signs(story, isOverview: true, hasClients: false).marked.filter { sign in
+        guard case .milestone = sign.kind, style.isOverview || axes.orientation == .down else { return false }
+        return story.facts.milestones[sign.source].peer == nil && story.isLeftToRibbon(sign, on: lanes[sign.node])
+      }
+    }
     guard story.showsKeyMessages, style.labels != .none else { return [] }
     let (signs, drawn) = (Signs(story, isOverview: style.isOverview, hasClients: false), arrows.map(\.arrow))
     return signs.marked.filter { !axes.time.isFolded($0.at) && story.spares($0, beside: drawn) }

@@ -11,9 +11,11 @@ extension DrawnRun {
   /// Among more requests, no one read is what a picture is about.
   private static let mostRequestsAroundRead = 4
 
-  /// The same with the stages of its honest nodes; without any in a long run, and where a disk may have lost one.
+  /// The same with the stages of its honest nodes; without any where a disk may have lost one, and in a long run unless they are ``opinions``.
   var withStages: DrawnRun {
-    guard arrows.count <= 10 * SpaceTimeFigure.mostArrows, facts.diskFaults.isEmpty else { return self }
+    guard arrows.count <= 10 * SpaceTimeFigure.mostArrows || dialect.hasStagesOfPeers, facts.diskFaults.isEmpty else {
+      return self
+    }
     var story = self
     // Where clocks are read, their readings need the room beside the lanes.
     let hasReadings = facts.milestones.contains { dialect.milestones[$0.rank].isReading && isMarked($0) }
@@ -114,6 +116,7 @@ extension DrawnRun {
   /// Those that a plot draws; without words, those that are long as a rule.
   func stages(on time: TimeMap, _ style: Panel.Style, beside lines: [Arrow]) -> [Stage] {
     guard !stages.isEmpty, !style.hasBars else { return [] }
+    if showsOpinions { return opinions }
     guard style.labels == .none, !doStagesExplain else {
       return showsChains ? stages(among: lines) : stages { _ in true }
     }
@@ -163,6 +166,7 @@ extension Lane {
           time.position(part.to) - time.position(part.from) >= Self.shortestStage
         else { return [whole] }
         (part.condition, part.words, part.detail) = (.staged(stage.look), stage.words, stage.detail)
+        part.isOpinion = !stage.peers.isEmpty
         (before.to, after.from) = (part.from, part.to)
         return [before, part, after].filter { $0.from < $0.to }
       }

@@ -30,6 +30,8 @@ struct Lane {
     var words: [String] = []
     /// Of a staged one: the value or the era that it is about; may be empty.
     var detail = ""
+    /// Of a staged one: whether it is what its node makes of others.
+    var isOpinion = false
     /// Of a candidate: whether it gives way to others in between, none of which it hears as a leader.
     var isOnAndOff = false
     /// Of a leader: whether no write can commit at it, or where that is not known, whether it has no majority.

@@ -1,0 +1,69 @@
+import Facts
+import Telling
+import Timelines
+
+// Where members judge each other, a sign for each step would be a crowd that needs a legend, and still not say who is suspected for how
+// long. A ribbon does: that of the worst that its node makes of any other.
+
+extension DrawnRun {
+  /// The longest name that stands in a ribbon, and the most names.
+  private static let longestName = 12
+  private static let mostNames = 3
+
+  /// Whether its stages are about other nodes.
+  var showsOpinions: Bool { stages.contains { !$0.peers.isEmpty } }
+
+  /// Its stages, with those of one word in a row as one, whose detail says whom they are about in this part of the run.
+  var opinions: [Stage] {
+    let seen = stages.filter { $0.from < to && from < $0.to }
+    return nodes.flatMap { node in
+      seen.filter { $0.node == node }.reduce(into: [[Stage]]()) { rows, stage in
+        if let last = rows.last?.last, last.to == stage.from, last.words == stage.words {
+          rows[rows.count - 1].append(stage)
+        } else {
+          rows.append([stage])
+        }
+      }.map { row in
+        var whole = row[0]
+        whole.to = row[row.count - 1].to
+        if !whole.peers.isEmpty { whole.detail = words(for: row.map(\.peers)) }
+        return whole
+      }
+    }
+  }
+
+  /// "F", "C, F", "F, then C", "at least F", "up to four"; nothing for one after the other.
+  private func words(for changing: [[NodeID]]) -> String {
+    let (first, last, all) = (changing[0], changing[changing.count - 1], Set(changing.joined()))
+    func names(_ nodes: [NodeID]) -> String { nodes.map(timeline.name).joined(separator: ", ") }
+    let areShort = all.count <= Self.mostNames && all.allSatisfy { timeline.name($0).count <= Self.longestName }
+    if changing.allSatisfy({ $0 == first }) { return areShort ? names(first) : Wording.word(first.count) }
+    if areShort, all.count == 2 {
+      if first.count == 1, last.count == 1, first != last { return "\(names(first)), then \(names(last))" }
+      let always = first.filter { peer in changing.allSatisfy { $0.contains(peer) } }
+      if !always.isEmpty { return "at least \(names(always))" }
+    }
+    let most = changing.map(\.count).reduce(1, max)
+    return most == 1 ? "" : "up to \(Wording.word(most))"
+  }
+
+  /// Those of `arrows` upon which a node takes a step that a remark tells of.
+  func bringersOfNews(among arrows: [Arrow]) -> [Arrow] {
+    arrows.filter { arrow in
+      arrow.fate == .received && !arrow.isDuplicate && told.contains { $0.at == arrow.end && $0.node == arrow.target }
+    }
+  }
+
+  /// Whether it is a suspicion or a step of which no remark tells, on such a ribbon or at its end.
+  func isLeftToRibbon(_ sign: Sign, on lane: Lane?) -> Bool {
+    guard lane?.stretches.contains(where: { $0.isOpinion && $0.from <= sign.at && sign.at <= $0.to }) == true else {
+      return false
+    }
+    let remarks = caption.callouts.filter { $0.at == sign.at && $0.node == sign.node }
+    guard case .milestone = sign.kind else { return sign.kind == .detection && remarks.isEmpty }
+    // One message may bring several news.
+    let deed = timeline.text(facts.milestones[sign.source].text).prefix { $0 != ":" }
+    let isOneOfSeveral = facts.milestones.count { $0.at == sign.at && $0.node == sign.node && isMarked($0) } > 1
+    return isOneOfSeveral ? !remarks.contains { $0.text.plain.contains(deed) } : remarks.isEmpty
+  }
+}
