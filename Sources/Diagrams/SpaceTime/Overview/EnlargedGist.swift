@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Telling
 import Timelines
@@ -25,7 +26,8 @@ struct EnlargedGist {
     }
     let commit = Passage.blockade(of: gist, in: plain.story) ?? Passage.transactionAtCut(of: gist, in: plain.story)
     guard let weightiest = (commit ?? ZoomWindow.passage(of: gist, in: plain))?.withCauseOfDecision(in: plain.story),
-      let enlarged = Self(aroundCut: weightiest, in: plain) ?? Self(weightiest, of: gist, in: plain)
+      let enlarged = Self(aroundCut: weightiest, in: plain) ?? Self(afterHeal: weightiest, of: gist, in: plain)
+        ?? Self(weightiest, of: gist, in: plain)
     else { return nil }
     self = enlarged
   }
@@ -62,6 +64,24 @@ struct EnlargedGist {
     (overview, bystanders, zooms) = (others?.0 ?? sides, others?.1, [zoom])
   }
 
+  /// Of one value that is decided when the only cut is over: the whole ballot, with its proposer amid those who answer, below an overview of the
+  /// proposers and those beside the wall. Nil of any other run, and among fewer than five nodes.
+  private init?(afterHeal weightiest: Passage, of gist: Gist, in plain: Overview) {
+    let (story, facts) = (plain.story, plain.story.facts)
+    guard story.mayRearrange, !story.keepsEnds, story.dialect.capabilities.has(.decree), facts.faults.count == 1,
+      let cut = facts.cuts.first, let decision = facts.decided.first, weightiest.window.contains(decision.at),
+      !story.arrows.contains(where: \.isLostByChance), let passage = Passage.ballot(of: decision, in: story),
+      cut.stretch.to < passage.window.from - story.typicalLatency
+    else { return nil }
+    let told = plain.withoutRemarks(sparedBy: passage)
+    let lanes = LaneOrder.evenlyUntangled(
+      told.order.filter { !passage.absent.contains($0) }, for: passage.essentials(in: story), in: story.withoutCuts)
+    guard let zoom = told.ordered(as: lanes).enlargement(of: passage) else { return nil }
+    let sides = told.untangled(for: gist.arrows.filter(\.isDoomed))
+    let few = sides.withProposers(above: zoom)
+    (overview, bystanders, zooms) = (few?.0 ?? sides, few?.1, [zoom])
+  }
+
   private init?(_ weightiest: Passage, of gist: Gist, in plain: Overview) {
     var told = plain.withoutRemarks(sparedBy: weightiest)
     let story = told.story
@@ -84,7 +104,7 @@ struct EnlargedGist {
     let overview = arranged?.0 ?? told.untangled(for: missed + passage.essentials(in: story))
     let shown = arranged == nil && !story.showsIncidents ? passage : fewer
     let pair = shown.firstRound(of: gist, in: story).flatMap { overview.enlargements(of: $0, beside: shown) }
-    guard let zooms = pair ?? overview.enlargement(of: shown).map({ [$0] }) else { return nil }
+    guard let zooms = pair ?? overview.centredEnlargement(of: shown).map({ [$0] }) else { return nil }
     let lanes = overview.order.count - (arranged == nil ? 0 : fewer.absent.count)
     // What is enlarged, or is one of many losses, is no line above.
     let lines = troubles.filter { !zooms.flatMap(\.arrows).contains($0) || told.tellsDeposition(by: $0) }

@@ -88,6 +88,23 @@ extension Overview {
       : enlargement(of: passage.without(passage.absent.union(idle)), start: time.start, width: options.width) ?? zoom
   }
 
+  /// The same; but where the only cut is over by then, and has kept the winner of the election in it at the edge of five lanes or more, that
+  /// one stands amid its voters. The others keep their order.
+  func centredEnlargement(of passage: Passage) -> ZoomPanel? {
+    guard let zoom = enlargement(of: passage) else { return nil }
+    let lanes = zoom.frame.order
+    let winners = story.facts.leaderships.filter {
+      $0.stretch.from > zoom.part.from && zoom.part.contains($0.stretch.from)
+    }
+    guard story.mayRearrange, story.facts.cuts.count == 1, story.facts.cuts[0].stretch.to < zoom.part.from,
+      lanes.count > 4,
+      winners.count == 1, case let winner = winners[0].node, winner == lanes.first || winner == lanes.last
+    else { return zoom }
+    var moved = lanes.filter { $0 != winner }
+    moved.insert(winner, at: moved.count / 2)
+    return ordered(as: moved + order.filter { !lanes.contains($0) }).enlargement(of: passage) ?? zoom
+  }
+
   /// The nodes that are down or paused from before an enlargement to its end, and have no line in it: the overview shows them.
   private func deadLanes(of zoom: ZoomPanel) -> [NodeID] {
     let ends = Set(zoom.arrows.flatMap(story.ends))
@@ -126,6 +143,21 @@ extension Overview {
     let sides = story.facts.cuts.filter { $0.stretch.from < part.to && part.from < $0.stretch.to }.flatMap(\.sides)
     let alone = sides.filter { !$0.contains(where: busy.contains) }.joined()
     return busy.count < 2 ? [] : lanes.filter { !busy.contains($0) && !alone.contains($0) }
+  }
+
+  /// The same with one row for the acceptors on the larger side of its one cut that have no client and no remark above `zoom`, but for the two
+  /// nearest to the wall; nil where those are fewer than two, or not all decide.
+  func withProposers(above zoom: ZoomPanel) -> (Overview, Bystanders)? {
+    guard let larger = story.facts.cuts.first?.sides.max(by: { $0.count < $1.count }),
+      story.facts.decided.count == story.nodes.count
+    else { return nil }
+    let side = order.filter(larger.contains)
+    var needed = Set(order.first == side.first ? side.suffix(2) : side.prefix(2))
+    needed.formUnion(story.facts.elections.flatMap(\.candidates) + story.facts.notes.compactMap(\.node))
+    needed.formUnion(story.facts.requests.flatMap(\.attempts).map(\.node))
+    needed.formUnion(callouts.filter { !zoom.part.contains($0.at) }.compactMap(\.node))
+    let lanes = order.filter { needed.contains($0) || !side.contains($0) }
+    return lanes.count + 2 <= order.count ? narrowedKeepingOrder(to: lanes) : nil
   }
 
   /// A passage of one round, and a wider one beside it; nil where the page is too narrow.

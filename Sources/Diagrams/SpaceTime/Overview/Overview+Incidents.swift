@@ -156,14 +156,26 @@ extension DrawnRun {
     showsIncidents && caption.focus == nil && facts.leaderships.last?.stretch.from ?? .zero > firstFault ?? .never
   }
 
-  /// Whether a remark tells of a command in a window in which a lead begins or ends at another time: that is what is enlarged.
+  /// Whether a remark tells of a command in a window in which a lead begins or ends at another time, or before a heal that deposes its leader:
+  /// that is what is enlarged.
   func isBesidePoint(_ callout: Callout) -> Bool {
+    if isCommitBeforeReturn(callout) { return true }
     guard keepsEnds, caption.focus == nil, !callout.backsHeadline,
       facts.commitments.contains(where: { $0.at == callout.at })
         || facts.requests.contains(where: { $0.at == callout.at })
     else { return false }
     let turns = facts.leaderships.flatMap { [$0.stretch.from, $0.stretch.to] }.filter { from < $0 && $0 < to }
     return !turns.isEmpty && turns.allSatisfy { max($0 - callout.at, callout.at - $0) > typicalLatency * 6 }
+  }
+
+  /// Whether it tells of a commit behind the only cut, by a leader that has kept its majority and is deposed after the heal, in a run in
+  /// which no command is lost.
+  private func isCommitBeforeReturn(_ callout: Callout) -> Bool {
+    guard facts.faults.count == 1, let heal = facts.cuts.first?.stretch.to, callout.at < heal, !callout.backsHeadline,
+      caption.focus != callout.at, facts.overwritings.isEmpty,
+      facts.commitments.contains(where: { $0.at == callout.at })
+    else { return false }
+    return facts.leaderships.contains { $0.isDeposed && $0.staleFrom == nil && $0.stretch.holds(at: heal) }
   }
 
   /// The requests of clients, but for those that are routine beside its incidents.

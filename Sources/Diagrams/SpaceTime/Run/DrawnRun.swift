@@ -167,6 +167,13 @@ struct DrawnRun {
     return story
   }
 
+  /// The same as if the network were never cut, to arrange the lanes of a time in which it is not; no panel is drawn of it.
+  var withoutCuts: DrawnRun {
+    var story = self
+    story.facts.cuts = []
+    return story
+  }
+
   /// The same story on some of its lanes. Its arrows stay, for the words of folds: a panel is given those that it draws.
   func narrowed(to lanes: [NodeID]) -> DrawnRun {
     var story = self
