@@ -26,6 +26,8 @@ public struct Caption: Hashable, Sendable {
   package var isAboutIncidents = false
   /// The numbers of the requests of such a run on which no incident bears.
   package var routineRequests: Set<Int> = []
+  /// Where members judge each other: the one whose case the remarks follow, if they do.
+  package var suspect: NodeID?
 
   /// Says nothing.
   public init() {}
@@ -40,7 +42,7 @@ public struct Caption: Hashable, Sendable {
     let remarks = story.remarks(under: lesson)
     headline = words.opened(heading.text)
     focus = Story.focus(of: lesson, among: remarks)
-    isChronicle = story.episodes.chronicle != nil
+    (isChronicle, suspect) = (story.episodes.chronicle != nil, story.followedSuspect)
     (isAboutIncidents, routineRequests) = isChronicle ? (false, []) : (story.hasFewIncidents, story.routineRequests)
     let names = story.facts.sharedName.map(words.told)
     func told(_ summary: Summary) -> String {

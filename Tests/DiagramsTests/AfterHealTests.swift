@@ -1,6 +1,7 @@
 import Diagrams
 import Facts
 import Scenes
+import Telling
 import Testing
 import Timelines
 
@@ -30,6 +31,25 @@ struct AfterHealTests: SpaceTimeCases {
     }
     // A ballot that begins with the heal has the wall beside it.
     #expect(amid >= 7)
+  }
+
+  @Test func `the ballot that adopts a value is enlarged, where that is the headline`() throws {
+    let events = [
+      "at: 10ms, propose: x, to: etcd-1", "at: 12ms, partition: [[etcd-2], [others]]",
+      "at: 170ms, propose: y, to: etcd-2", "at: 400ms, heal: all",
+    ]
+    var (adoptions, enlarged) = (0, 0)
+    for seed in 0..<10 as Range<UInt64> {
+      let run = try ownRun(of: "paxos", seed: seed, seconds: 1, events)
+      let scene = try scene(run)
+      guard scene.title.contains("adopts x"), let focus = Caption(of: RunFacts(of: run, in: library)).focus else {
+        continue
+      }
+      adoptions += 1
+      enlarged += isEnlarged(NodeID(1), at: focus, of: run, in: scene) ? 1 : 0
+    }
+    #expect(adoptions >= 5)
+    #expect(enlarged == adoptions)
   }
 
   @Test func `a node that returns and wins is enlarged amid its voters, and not a command before that`() throws {

@@ -41,8 +41,9 @@ struct OpinionTests: SpaceTimeCases {
   func `ribbons name the node behind the cut, however long the run goes on`(seconds: Int) throws {
     for seed in Self.seeds.prefix(5) {
       let scene = try scene(ownRun(of: "swim", seed: seed, seconds: seconds, Self.cut))
-      #expect(ribbons(in: scene).contains("suspects etcd-2"), "seed \(seed)")
-      #expect(ribbons(in: scene).contains { $0.contains(/^holds .* dead$/) }, "seed \(seed)")
+      #expect(Set(ribbons(in: scene)).isSuperset(of: ["suspects etcd-2", "holds etcd-2 dead"]), "seed \(seed)")
+      #expect(!ribbons(in: scene).contains { $0.contains(/etcd-[^2]|up to/) }, "seed \(seed)")
+      #expect(text(.legendText, in: scene).contains("suspected too"), "seed \(seed)")
       expectTruth(of: scene, "seed \(seed)")
     }
   }

@@ -25,7 +25,9 @@ package struct Stage: Hashable, Sendable {
   ///
   /// A node is in no stage about a value that it has committed: it only helps others with that. An answer ends none while the node
   /// owes another; each costs O(requests).
-  package static func all(in facts: RunFacts, upTo most: Int) -> [Stage] {
+  ///
+  /// - Parameter peer: of stages `with: peer`, the only one that counts; nil for all.
+  package static func all(in facts: RunFacts, about peer: NodeID? = nil, upTo most: Int) -> [Stage] {
     let (timeline, dialect) = (facts.timeline, facts.dialect)
     guard let machine = dialect.stageMachine(of: timeline) else { return [] }
     var reader = StateReader(timeline, machine, dialect)
@@ -34,6 +36,7 @@ package struct Stage: Hashable, Sendable {
     var current = timeline.nodes.map { _ in (state: 0, place: Int?.none) }
     var committed = timeline.nodes.map { _ in Set<LabelID>() }
     for (index, event) in timeline.events.enumerated() where event.node != .network {
+      if let peer, let subject = reader.subject(of: event, index), NodeID(subject) != peer { continue }
       let node = Int(event.node.index)
       let (before, place) = current[node]
       if event.kind == .commit { committed[node].insert(timeline.entries[event.entry].value) }

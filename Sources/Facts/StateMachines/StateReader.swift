@@ -78,7 +78,7 @@ struct StateReader {
   }
 
   /// Nil for an event that is about none.
-  private func subject(of event: Event, _ index: Int) -> Int? {
+  func subject(of event: Event, _ index: Int) -> Int? {
     switch (machine.subject, event.kind) {
     case (.request, .request), (.request, .response): event.number
     case (.peer, .detect): Int(event.suspect.index)

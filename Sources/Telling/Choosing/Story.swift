@@ -132,7 +132,7 @@ struct Story {
       }
   }
 
-  /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command, successor in office, attack, lie or broken rule that it is about.
+  /// Where the remark stands that says what the headline says, or tells of the overwritten entry, repeated request, finished command, adopted value, successor in office, attack, lie or broken rule that it is about.
   static func focus(of headline: any Sentence, among remarks: [Draft]) -> Instant? {
     let step =
       (headline as? TakesStep)?.milestone ?? (headline as? TakesStepCutOff)?.milestone
@@ -147,6 +147,7 @@ struct Story {
         || (remark.sentence as? LeavesBlocks)?.isAttack(of: headline) == true
         || remark.sentence is Wins && remark.at == succession
         || headline is HashesFind && remark.sentence is CompareTrees
+        || (headline as? LaterBallotAdopts).map { $0.proposal == (remark.sentence as? Proposes)?.proposal } == true
         || headline is ClientAsksAgain && remark.sentence is TakesEffectOnce
         || headline is AnotherFinishes && (remark.sentence as? CommandCommitted)?.isInherited == true
         || [Weight.brokenRule, Weight.secondLeader].contains(remark.weight)

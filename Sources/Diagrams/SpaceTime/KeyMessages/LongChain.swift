@@ -48,7 +48,8 @@ struct LongChain {
       told.contains($0.arrival) || peers.contains($0.target) && $0.fate == .received
     }
     // A ribbon would else change for no reason right beside the verdict.
-    let near = (goal.at - story.typicalLatency * CausalChains.reach)...(goal.at + story.typicalLatency * 4)
+    let verdict = steps.map(\.at).reduce(goal.at, max)
+    let near = (verdict - story.typicalLatency * CausalChains.reach)...(verdict + story.typicalLatency * 4)
     let news = story.showsOpinions && !hasAllRemarks ? story.bringersOfNews(among: story.arrows) : []
     lines = Array(Set(lines + sequel + news.filter { near.contains($0.end) })).inOrderOfSending
     let own =

@@ -119,7 +119,7 @@ struct MarkLayout: Hashable {
         }
         marks.append(story.mayRearrange && mark.isBetterOpposite(among: arrows, axes) ? mark.mirrored(axes) : mark)
       case .milestone where isToldByRefusal(sign): continue
-      case _ where story.isLeftToRibbon(sign, on: lanes[sign.node]): continue
+      case _ where !style.hasBars && story.isLeftToRibbon(sign, on: lanes[sign.node]): continue
       case .miss: marks.append(miss(sign, axes, edge(at: sign)))
       default:
         if sign.kind == .decision { decided.insert(story.timeline.events[sign.source].label) }

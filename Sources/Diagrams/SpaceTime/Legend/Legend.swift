@@ -190,7 +190,7 @@ enum Legend {
     entries +=
       panels.prefix(1).flatMap { milestoneEntries(marks, spared: spared, said, $0.story, theme) }
       + lieEntries(panels, theme) + rivalEntries(panels, theme) + backdropEntries(panels, on: canvas)
-      + stubEntries(panels, theme)
+      + stubEntries(panels, theme) + otherCases(panels)
     // Heartbeats to a node that is down have the small cross of those at a wall.
     let futile = panels.flatMap { panel in
       panel.arrows.filter { ($0.cross?.radius ?? 0) > 5 && panel.isExpected($0.arrow) }

@@ -1,6 +1,7 @@
 import Dialects
 import Facts
 import Scenes
+import Telling
 import Timelines
 
 // Who tries looks like a candidate, and who rules like a leader. What all nodes go through is a quiet tint, of two the later one with edges.
@@ -194,13 +195,25 @@ extension Legend {
     }
   }
 
+  /// Of ribbons that are about one suspect: how many others are left out.
+  static func otherCases(_ panels: [Panel]) -> [Page.LegendEntry] {
+    guard let story = panels.first(where: { !$0.style.hasBars })?.story, let suspect = story.suspectOfRibbons else {
+      return []
+    }
+    let others = Set(story.facts.detections.map(\.suspect)).subtracting([suspect]).count
+    let verb = story.dialect.words[.suspect].done
+    return others == 0
+      ? [] : [.note("not drawn: \(Wording.count(others, "other node")) \(verb) too, and what comes of that")]
+  }
+
   /// Of the stages whose word stands in none of their ribbons.
   static func stageEntries(_ panels: [Panel]) -> [Page.LegendEntry] {
     var named = Set(panels.flatMap(\.stageLabels).filter { $0.text != $0.stretch.detail }.map(\.stretch.words))
     return quietEntries(panels)
       + panels.flatMap(\.stagedStretches).compactMap { _, stretch in
         guard case .staged(let look) = stretch.condition, named.insert(stretch.words).inserted else { return nil }
-        return Page.LegendEntry(words: stretch.plainWords[0], swatchWidth: 14) { canvas, point in
+        let words = (panels[0].story.suspectOfRibbons == nil ? [] : stretch.detailedWords) + stretch.plainWords
+        return Page.LegendEntry(words: words[0], swatchWidth: 14) { canvas, point in
           let swatch = Rect(center: point + Point(7, 0), width: 14, height: 15)
           look.draw(ribbon: swatch, look.tint(canvas.theme), .down, of: nil, on: &canvas)
         }

@@ -257,6 +257,7 @@ struct Panel {
 
   /// The signs that are left out with their messages; and those that give way to a ribbon which does not say them, as they are about no peer.
   var sparedSigns: [Sign] {
+    if story.suspectOfRibbons != nil { return [] }
     if story.showsOpinions {
       return Signs(story, isOverview: true, hasClients: false).marked.filter { sign in
         guard case .milestone = sign.kind, style.isOverview || axes.orientation == .down else { return false }

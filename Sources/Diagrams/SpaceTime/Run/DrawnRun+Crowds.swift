@@ -89,11 +89,14 @@ extension DrawnRun {
     guard sparesCrowds, !facts.hasRoles, nodes.count <= 12, !facts.cuts.contains(where: \.stretch.isOpen) else {
       return nil
     }
-    let events = localEvents.filter { $0.event.kind != .timer }.map(\.event.time)
+    let events =
+      suspectOfRibbons == nil
+      ? localEvents.filter { $0.event.kind != .timer }.map(\.event.time)
+      : changes + stages.map(\.to) + facts.notes.map(\.at) + facts.requests.map(\.at)
     guard let last = (events + caption.callouts.map(\.at)).max(), last > from else { return nil }
     // What leaves with the last of it still arrives.
     let sent = arrows.prefix { $0.start <= last }.map(\.end).filter { $0 - last < typicalLatency * 4 }
-    // Where nodes suspect each other across a cut, their many signs need all room that there is.
+    // Where nodes suspect each other across a cut, their ribbons and signs need all room that there is.
     let isOfSuspicions = nodes.count > 4 && !facts.cuts.isEmpty && Set(facts.detections.map(\.suspect)).count > 1
     let air = isOfSuspicions ? (last - from).microseconds / 25 : typicalLatency.microseconds / 2
     let end = sent.reduce(last, max) + Elapsed(microseconds: air)

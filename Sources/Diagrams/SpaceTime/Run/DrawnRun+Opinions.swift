@@ -3,7 +3,7 @@ import Telling
 import Timelines
 
 // Where members judge each other, a sign for each step would be a crowd that needs a legend, and still not say who is suspected for how
-// long. A ribbon does: that of the worst that its node makes of any other.
+// long. A ribbon does: that of the worst that its node makes of any other, or of what it makes of the one whose case is told.
 
 extension DrawnRun {
   /// The longest name that stands in a ribbon, and the most names.
@@ -54,11 +54,13 @@ extension DrawnRun {
     }
   }
 
-  /// Whether it is a suspicion or a step of which no remark tells, on such a ribbon or at its end.
+  /// The node that all its ribbons are about, where they leave out what is made of others.
+  var suspectOfRibbons: NodeID? { showsOpinions ? caption.suspect : nil }
+
+  /// Whether it is a suspicion or a step of which no remark tells, on such a ribbon or at its end; anywhere, if those are about one node.
   func isLeftToRibbon(_ sign: Sign, on lane: Lane?) -> Bool {
-    guard lane?.stretches.contains(where: { $0.isOpinion && $0.from <= sign.at && sign.at <= $0.to }) == true else {
-      return false
-    }
+    let isOnRibbon = lane?.stretches.contains { $0.isOpinion && $0.from <= sign.at && sign.at <= $0.to } == true
+    guard isOnRibbon || suspectOfRibbons != nil else { return false }
     let remarks = caption.callouts.filter { $0.at == sign.at && $0.node == sign.node }
     guard case .milestone = sign.kind else { return sign.kind == .detection && remarks.isEmpty }
     // One message may bring several news.

@@ -23,7 +23,7 @@ extension DrawnRun {
     let mayForget = !facts.flaws.isEmpty && !facts.spreads.isEmpty && facts.liars.isEmpty && !facts.outages.isEmpty
     let own =
       mixesCommands || hasReadings || mayForget
-      ? [] : Stage.all(in: facts, upTo: Self.mostStages * timeline.nodes.count)
+      ? [] : Stage.all(in: facts, about: caption.suspect, upTo: Self.mostStages * timeline.nodes.count)
     story.stages = (own + quorumsOfRead + learners + (own.isEmpty ? [] : firstCamp)).filter { !isLiar($0.node) }
     return story
   }
