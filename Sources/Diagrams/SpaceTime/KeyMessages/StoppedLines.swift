@@ -35,7 +35,7 @@ struct StoppedLines {
     return Set(apart.map(\.1.message))
   }
 
-  /// Where each is to another node: those that leave from a lane beside their wall, as many as stand apart.
+  /// Where nodes probe one other at a time: the lines that leave from a lane beside their wall, as many as stand apart.
   func besideWalls(on time: TimeMap) -> [Arrow] {
     var last: [NodeID: Double] = [:]
     return atWalls.inOrderOfSending.filter { line in

@@ -64,8 +64,8 @@ struct EnlargedGist {
     (overview, bystanders, zooms) = (others?.0 ?? sides, others?.1, [zoom])
   }
 
-  /// Of one value that is decided, or adopted as the headline says, when the only cut is over: the whole ballot, with its proposer amid those who answer, below an overview of the
-  /// proposers and those beside the wall. Nil of any other run, and among fewer than five nodes.
+  /// Of one value that is decided, or adopted as the headline says, when the only cut is over: the whole ballot, with its proposer amid those who
+  /// answer, below an overview of the proposers and those beside the wall. Nil of any other run, and among fewer than five nodes.
   private init?(afterHeal weightiest: Passage, of gist: Gist, in plain: Overview) {
     let (story, facts) = (plain.story, plain.story.facts)
     let adopter = story.told.first { $0.tellsAdoption && $0.at == story.caption.focus }?.node

@@ -168,7 +168,7 @@ extension DrawnRun {
     return !turns.isEmpty && turns.allSatisfy { max($0 - callout.at, callout.at - $0) > typicalLatency * 6 }
   }
 
-  /// Whether it tells of a commit behind the only cut, by a leader that has kept its majority and is deposed after the heal, in a run in
+  /// Whether it tells of a commit before the only cut heals, by a leader that has kept its majority and is deposed after the heal, in a run in
   /// which no command is lost.
   private func isCommitBeforeReturn(_ callout: Callout) -> Bool {
     guard facts.faults.count == 1, let heal = facts.cuts.first?.stretch.to, callout.at < heal, !callout.backsHeadline,

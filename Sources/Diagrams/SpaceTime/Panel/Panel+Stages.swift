@@ -212,7 +212,9 @@ extension Legend {
     return quietEntries(panels)
       + panels.flatMap(\.stagedStretches).compactMap { _, stretch in
         guard case .staged(let look) = stretch.condition, named.insert(stretch.words).inserted else { return nil }
-        let words = (panels[0].story.suspectOfRibbons == nil ? [] : stretch.detailedWords) + stretch.plainWords
+        let alike = panels.flatMap(\.stagedStretches).map(\.stretch).filter { $0.words == stretch.words }
+        let isAboutSame = stretch.isOpinion && alike.allSatisfy { $0.detail == stretch.detail }
+        let words = (isAboutSame ? stretch.detailedWords : []) + stretch.plainWords
         return Page.LegendEntry(words: words[0], swatchWidth: 14) { canvas, point in
           let swatch = Rect(center: point + Point(7, 0), width: 14, height: 15)
           look.draw(ribbon: swatch, look.tint(canvas.theme), .down, of: nil, on: &canvas)

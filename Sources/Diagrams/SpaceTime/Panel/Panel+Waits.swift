@@ -43,7 +43,8 @@ extension Panel {
     guard axes.orientation == .down, preparedBands.isEmpty else { return [] }
     return story.toldTimeouts.compactMap { timeout in
       let (node, from, to) = (timeout.expiry.node, max(timeout.setting.at, story.from), timeout.expiry.at)
-      guard let lane = lanes[node], !lane.stretches.contains(where: \.condition.isRibbon),
+      guard let lane = lanes[node],
+        !lane.stretches.contains(where: { $0.isOpinion ? $0.from < to && from < $0.to : $0.condition.isRibbon }),
         axes.time.folds.contains(where: { from < $0.to && $0.from < to })
       else { return nil }
       let across = axes.across(node)
