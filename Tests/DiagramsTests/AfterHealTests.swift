@@ -42,7 +42,7 @@ struct AfterHealTests: SpaceTimeCases {
     for seed in 0..<10 as Range<UInt64> {
       let run = try ownRun(of: "paxos", seed: seed, seconds: 1, events)
       let scene = try scene(run)
-      guard scene.title.contains("adopts x"), let focus = Caption(of: RunFacts(of: run, in: library)).focus else {
+      guard scene.title.contains("asked for y"), let focus = Caption(of: RunFacts(of: run, in: library)).focus else {
         continue
       }
       adoptions += 1

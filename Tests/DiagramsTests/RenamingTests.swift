@@ -105,7 +105,8 @@ struct RenamingTests {
         timeline.text($0.label)
       }
       let given: [String] = dialect.messages.flatMap { [$0.sender, $0.receiver, $0.deed].compactMap(\.self) }
-      let quoted = Set((sentences + given + dialect.milestones.compactMap(\.word)).flatMap(split))
+      let opinions = dialect.stages.filter { $0.detail == .peer }.compactMap(\.word)
+      let quoted = Set((sentences + given + opinions + dialect.milestones.compactMap(\.word)).flatMap(split))
       let words = split(rest).filter { !quoted.contains($0) }
       let era = dialect.words.era.short
       let eras = words.filter {

@@ -174,7 +174,7 @@ struct DialectKeyTests {
     ("{state: a, look: done}", "found a first stage with a look; expected a plain one"),
     ("{state: a, enters: [{event: send, code: x}]}", "found code of an event that is no note"),
     ("{state: a, enters: [{event: note, from: b}]}", "found the unknown state \"b\""),
-    ("{state: a, with: term}", "expected one of value, era for with"),
+    ("{state: a, with: term}", "expected one of value, era, peer for with"),
   ])
   func `a mistake in a stage is told`(stage: String, expected: String) {
     let error = #expect(throws: DialectError.self) { try read("stages: [\(stage)]") }

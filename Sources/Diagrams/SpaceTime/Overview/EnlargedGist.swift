@@ -65,13 +65,14 @@ struct EnlargedGist {
   }
 
   /// Of one value that is decided, or adopted as the headline says, when the only cut is over: the whole ballot, with its proposer amid those who
-  /// answer, below an overview of the proposers and those beside the wall. Nil of any other run, and among fewer than five nodes.
+  /// answer, below an overview of the proposers and those beside the wall. Nil of any other run, among fewer than five nodes, and where a
+  /// ballot that fails behind the wall has room in the enlargement too.
   private init?(afterHeal weightiest: Passage, of gist: Gist, in plain: Overview) {
     let (story, facts) = (plain.story, plain.story.facts)
     let adopter = story.told.first { $0.tellsAdoption && $0.at == story.caption.focus }?.node
     guard story.mayRearrange, !story.keepsEnds, story.dialect.capabilities.has(.decree), facts.faults.count == 1,
       let cut = facts.cuts.first, let decision = facts.decided.first(where: { $0.node == adopter ?? $0.node }),
-      adopter != nil || weightiest.window.contains(decision.at),
+      adopter != nil || weightiest.window.contains(decision.at) && cut.stretch.to < weightiest.window.from,
       !story.arrows.contains(where: \.isLostByChance), let passage = Passage.ballot(of: decision, in: story),
       cut.stretch.to < passage.window.from - story.typicalLatency
     else { return nil }
