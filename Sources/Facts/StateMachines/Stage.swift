@@ -11,7 +11,7 @@ package struct Stage: Hashable, Sendable {
   package var look: StateLook
   /// From the longest to the shortest; one at least.
   package var words: [String]
-  /// "x", "b2"; may be empty.
+  /// "x", "b2"; may be empty, as it is beside ``peers``.
   package var detail = ""
   /// Of a stage `with: peer`: the nodes that it is about, in node order. With other ones another stage begins.
   package var peers: [NodeID] = []

@@ -256,6 +256,7 @@ struct Panel {
   }
 
   /// The signs that are left out with their messages; and those that give way to a ribbon which does not say them, as they are about no peer.
+  /// None beside the ribbons of one suspect: there the legend counts the other suspects.
   var sparedSigns: [Sign] {
     if story.suspectOfRibbons != nil { return [] }
     if story.showsOpinions {
