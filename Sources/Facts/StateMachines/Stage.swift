@@ -7,7 +7,7 @@ package struct Stage: Hashable, Sendable {
   package var from: Instant
   /// When it enters another, or the run ends; or it goes down, unless the stage is stored.
   package var to: Instant
-  /// Never plain.
+  /// Of those of a dialect, never plain.
   package var look: StateLook
   /// From the longest to the shortest; one at least.
   package var words: [String]

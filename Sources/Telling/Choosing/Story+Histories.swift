@@ -22,7 +22,29 @@ extension Story {
       return readMeetsWrite() ?? RequestsServed.of(facts)
     }
     let siblings = facts.requests.allSatisfy(\.succeeded) ? facts.requests.lazy.compactMap(readsSiblings).first : nil
-    return readOfRefused() ?? siblings ?? readMeetsWrite() ?? RequestsServed.of(facts)
+    return readOfRefused() ?? siblings ?? readMeetsWrite() ?? writeAtCut() ?? RequestsServed.of(facts)
+  }
+
+  /// Where the only fault is a cut, the last write is asked for during that, and the last request reads its key afterwards: that the write is
+  /// refused, and nothing else is; or that the read finds it although a replica has missed it.
+  private func writeAtCut() -> (any Headline)? {
+    guard let cut = onlyTrouble?.cut, let read = facts.requests.last, words.isRead(read), read.succeeded,
+      let write = facts.requests.last(where: { !words.isRead($0) }), words.isWrite(write), write.key == read.key,
+      write.attempts.count == 1, let answer = write.answered, answer.at < read.at, cut.stretch.holds(at: write.at),
+      facts.requests.allSatisfy({ $0.succeeded || $0 == write })
+    else { return nil }
+    let isFound = write.value.map(words.text) == words.text(read.answer)
+    if write.isRefused {
+      let isEarlier = facts.requests.contains { $0.succeeded && words.isWrite($0) && $0.value.map(words.text) == words.text(read.answer) }
+      return isEarlier && !isFound ? RefusesWrite(write: write, refusal: answer, read: read) : nil
+    }
+    let sent = facts.events(from: write.at, to: write.at).filter { $0.kind == .send && $0.node == answer.node }
+    let learners = facts.events(from: write.at, to: read.at).filter { $0.kind == .learn }.map(\.node)
+    let loss = facts.firstLosses.first { loss in
+      sent.contains { $0.message == loss.message } && !learners.contains(facts.message(loss.message).target)
+    }
+    guard write.succeeded, isFound, let loss else { return nil }
+    return ReadsMissedWrite(write: write, message: facts.message(loss.message), loss: loss, read: read)
   }
 
   /// Among more, no one read is what a run is about.
@@ -31,7 +53,7 @@ extension Story {
   /// Nil unless it is a read that is answered with the values of two writes, each of which only one request has asked for.
   func readsSiblings(_ read: ClientRequest) -> ReadsSiblings? {
     guard read.succeeded, words.isRead(read), read.key != nil, let answer = read.answered else { return nil }
-    let found = words.siblings(in: read)
+    let found = words.siblings(in: read.answer)
     let writes = facts.requests.filter { words.isWrite($0) && $0.key == read.key }
     let own = writes.filter { $0.value.map { found.contains(words.text($0)) } == true }
     guard found.count == 2, own.count == 2, own[0].value != own[1].value,

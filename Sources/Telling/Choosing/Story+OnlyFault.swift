@@ -76,6 +76,7 @@ extension Story {
     case let ballots as BallotsDecide where ballots.suspicion == nil && !ballots.isDuel:
       (ballots.decision?.at ?? facts.end, nil)
     case let hashes as HashesFind: (hashes.exchange.stretch.from, nil)
+    case let refuses as RefusesWrite: (refuses.refusal.at, refuses.refusal.node)
     case is RequestsServed: facts.requests.last.map { ($0.answered?.at ?? facts.end, nil) }
     case is NoneDecides, is DecisionUnheard: (facts.end, nil)
     default: nil

@@ -1,5 +1,5 @@
-import Facts
-import Timelines
+package import Facts
+package import Timelines
 
 /// "A client reads nothing from x, though x=1 was acknowledged before": a read that misses a write which was over when it began.
 struct StaleRead: Headline, Remark {
@@ -117,6 +117,34 @@ struct ReadsRefused: Headline {
   }
 }
 
+/// "H refuses x=2, and a later read finds x=1": a store gives up a write to stay consistent.
+struct RefusesWrite: Headline {
+  let write: ClientRequest
+  let refusal: ClientRequest.Attempt
+  let read: ClientRequest
+
+  func wordings(in words: Wording) -> [String] {
+    let refuses = "\(words.name(refusal.node)) refuses \(words.text(write.text, limit: 24))"
+    let key = read.key.map { words.text($0, limit: 8) + "=" } ?? ""
+    return ["\(refuses), and a later read finds \(key)\(words.text(read.answer, limit: 16))", refuses]
+  }
+}
+
+/// "The cut keeps x=2 from B, yet a later read finds it": quorums overlap.
+struct ReadsMissedWrite: Headline {
+  let write: ClientRequest
+  /// The write on its way to one replica.
+  let message: Message
+  let loss: Loss
+  let read: ClientRequest
+
+  func wordings(in words: Wording) -> [String] {
+    [words.name(message.target), "a replica"].map {
+      "The cut keeps \(words.text(write.text, limit: 24)) from \($0), yet a later read finds it"
+    } + ["The cut keeps a write from a replica, yet a read finds it"]
+  }
+}
+
 /// "A reads both x=1 and x=2: neither write knew of the other."
 struct ReadsSiblings: Headline {
   let read: ClientRequest
@@ -168,8 +196,8 @@ struct RequestsServed: Headline {
 extension Wording {
   func isRead(_ request: ClientRequest) -> Bool { request.function.map { text($0) } == "read" }
 
-  func isWrite(_ request: ClientRequest) -> Bool { request.function.map { text($0) } == "write" }
+  package func isWrite(_ request: ClientRequest) -> Bool { request.function.map { text($0) } == "write" }
 
-  /// The values in the answer to a read: "1 or 2" has two.
-  func siblings(in read: ClientRequest) -> [String] { text(read.answer).split(separator: " or ").map(String.init) }
+  /// The values in a copy, or in the answer to a read: "1 or 2" has two.
+  package func siblings(in copy: LabelID) -> [String] { text(copy).split(separator: " or ").map(String.init) }
 }

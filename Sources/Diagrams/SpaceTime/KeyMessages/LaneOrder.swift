@@ -72,6 +72,9 @@ extension [NodeID] {
   /// How many lanes down a message goes, among lanes in this order.
   func way(of arrow: Arrow) -> Int { (firstIndex(of: arrow.target) ?? 0) - (firstIndex(of: arrow.source) ?? 0) }
 
+  /// Whether both of its nodes are among them.
+  func joins(_ arrow: Arrow) -> Bool { contains(arrow.source) && contains(arrow.target) }
+
   /// Whether `arrows` pass a quarter fewer lanes than in the `given` order: for less, the order of the names is worth more.
   func shortens(_ arrows: [Arrow], against given: [NodeID]) -> Bool {
     given.passings(of: arrows) > count && 4 * passings(of: arrows) <= 3 * given.passings(of: arrows)

@@ -88,6 +88,17 @@ extension Overview {
       : enlargement(of: passage.without(passage.absent.union(idle)), start: time.start, width: options.width) ?? zoom
   }
 
+  /// Of all its messages, on all its lanes; after the last one there is room for the words of a ribbon.
+  func wholeEnlargement(of passage: Passage) -> ZoomPanel? {
+    let lanes = order.filter { !passage.absent.contains($0) }
+    let air = Elapsed(microseconds: story.typicalLatency.microseconds / 2)
+    let window = ZoomWindow(
+      from: max(passage.window.from - air, story.from), to: min(passage.window.to + air * 2, story.to))
+    return ZoomPanel(
+      window, of: story.narrowed(to: lanes), only: passage.arrows, order: lanes,
+      start: time.start, width: options.width)
+  }
+
   /// The same; but where the only cut is over by then, and has kept the winner of the election in it at the edge of five lanes or more, that
   /// one stands amid its voters. The others keep their order.
   func centredEnlargement(of passage: Passage) -> ZoomPanel? {

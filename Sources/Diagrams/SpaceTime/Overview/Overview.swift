@@ -386,6 +386,7 @@ struct Overview {
       phases.draw(from: y, time, .right, on: &canvas)
       y += Phases.breadth + LeaderStrip.air
     }
+    y = OutcomeRow(of: story)?.draw(from: y, time, on: &canvas) ?? y
     y = story.lease(inOverviewOn: time)?.draw(on: time, from: y - 3, on: &canvas) ?? y
     y = clients?.draw(from: y, on: &canvas) ?? y
     return signs.draw(from: y, time, on: &canvas)

@@ -28,6 +28,8 @@ struct StripForm {
 
   /// Between the lanes of a duel, whose lines have words in the overview too; in pixels.
   private static let gapOfDuel = 70.0
+  /// Between the ribbons of so many lanes around a cut.
+  private static func gapOfOutcomes(_ lanes: Int) -> Double { lanes > 6 ? 34 : lanes > 4 ? 42 : 52 }
   /// Between ribbons, for the lines of a rumor that pass them.
   private static let gapOfRumor = 30.0
   /// More lanes that far apart would not fit a page.
@@ -79,6 +81,17 @@ struct StripForm {
       besides: plain.story.endsLeftOut(of: whole), opening: Self.opening(of: plain, isEnlarged: true))
   }
 
+  /// Nil where the run makes no ``CutStrip``.
+  init?(aroundCutOf whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
+    guard let plan = CutStrip(of: whole, options, canvas) else { return nil }
+    (story, self.whole, bystanders) = (plan.overview.story, whole, plan.bystanders)
+    (zooms, votes, lines, ticks) = ([plan.zoom], nil, plan.lines, RoundTicks())
+    overview = plan.overview
+    leftOut = Legend.entry(
+      counting: whole.arrows.filter { !plan.lines.contains($0) }, of: whole.facts,
+      besides: plan.overview.story.endsLeftOut(of: whole), opening: Self.opening(of: plan.overview, isEnlarged: true))
+  }
+
   /// Nil where the run is of no ``Rumor``.
   init?(rumorOf whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
     guard let rumor = Rumor(in: whole) else { return nil }
@@ -113,14 +126,13 @@ struct StripForm {
     let forWords = story.isStormy || story.isGistOfThree ? 12.0 : story.showsIncidents && lanes > 4 ? 7 : 0
     let least = (lanes <= 4 || hasSignsAside ? 40.0 : lanes > 6 ? 30 : 33) + forWords
     let closer = story.showsGist && !zooms.isEmpty ? least : gap
-    let own =
-      story.followsAcceptor
-      ? Self.gapOfDuel : story.isRumor && lanes <= Self.mostRoomyLanes ? max(gap, Self.gapOfRumor) : nil
+    let ofRumor = story.isRumor && lanes <= Self.mostRoomyLanes ? max(gap, Self.gapOfRumor) : nil
+    let own = story.followsAcceptor ? Self.gapOfDuel : story.showsOutcomes ? Self.gapOfOutcomes(lanes) : ofRumor
     let frame = overview.frame(gap: own ?? min(gap, closer), bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsKeyMessages || story.showsDecisive
     var style = overview.style(
       ribbon: Metrics.rightRibbon,
-      labels: story.followsAcceptor
+      labels: story.followsAcceptor || story.showsOutcomes
         ? .rare : !zooms.isEmpty && !story.showsDecisive ? .none : isNamedOnce ? .rare : .all,
       hasBars: false,
       below: top)
@@ -162,6 +174,8 @@ struct StripForm {
   /// For the subtitle; empty unless there are key messages only.
   private func reading(from witness: NodeID?) -> String {
     guard story.showsKeyMessages || story.showsDecisive && zooms.isEmpty, !leftOut.isEmpty else { return "" }
+    // The enlargement says so itself.
+    if story.showsOutcomes { return "" }
     return story.reading(from: witness)
   }
 

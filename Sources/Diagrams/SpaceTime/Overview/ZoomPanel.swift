@@ -250,7 +250,7 @@ struct ZoomPanel {
 
   /// What it shows, in the parts that an overview tells apart: a gist may tear out more than it keeps.
   func parts(under overview: TimeMap) -> [(from: Instant, to: Instant)] {
-    guard part.showsGist else { return [shown] }
+    guard part.showsGist || part.showsOutcomes else { return [shown] }
     return frame.time.windows.reduce(into: []) { parts, window in
       if let last = parts.last, overview.position(window.from) - overview.position(last.to) < Self.leastGapBetweenParts
       {

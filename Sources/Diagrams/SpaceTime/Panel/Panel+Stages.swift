@@ -155,7 +155,9 @@ extension StateLook {
   fileprivate var hatchesRibbon: Bool { self == .trying || self == .failed }
 
   /// In the colour of a candidate, one who only waits would seem to stand.
-  fileprivate func tint(_ theme: Theme) -> Color { self == .probing ? theme.appendFill : fill(theme) }
+  fileprivate func tint(_ theme: Theme) -> Color {
+    self == .probing ? theme.appendFill : self == .plain ? theme.abortFill : fill(theme)
+  }
 
   private var hasEdges: Bool { self != .ruling && self != .probing }
 

@@ -27,7 +27,7 @@ extension Panel {
   var preparedBands: [Rect] { Self.preparedBands(story, axes, style) }
 
   static func preparedBands(_ story: DrawnRun, _ axes: Axes, _ style: Style) -> [Rect] {
-    guard axes.orientation == .down || story.showsGist || !style.hasBars, story.hasOnlyVotes,
+    guard axes.orientation == .down || story.showsGist || !style.hasBars, story.hasOnlyVotes, !story.showsOutcomes,
       let transaction = story.facts.transaction
     else { return [] }
     return transaction.prepared.filter { axes.lanes.contains($0.node) }.flatMap { prepared in

@@ -40,6 +40,10 @@ struct Bystanders {
     if !cuts.isEmpty, cuts.allSatisfy({ Set($0.sides.joined()).isDisjoint(with: nodes) }) {
       return "\(isOne ? "reaches" : "reach") both sides throughout"
     }
+    let ends = story.facts.decided.filter { nodes.contains($0.node) && $0.at <= story.to }
+    if story.showsOutcomes, ends.count == nodes.count, Set(ends.map(\.value)).count == 1 {
+      return "they \(dialect.words[.decide].many) \(story.text(ends[0].value, limit: 16)) too"
+    }
     if !story.facts.hasRoles {
       let reached = Set(story.timeline.events.lazy.filter { $0.kind == .receive }.map(\.node))
       guard reached.isDisjoint(with: nodes) else { return "what they receive is not drawn" }

@@ -37,7 +37,7 @@ struct Phases {
       phases,
       [
         canvas.theme.askFill,
-        isAborted ? canvas.theme.rule.opacity(0.3).over(canvas.theme.paper) : canvas.theme.yesFill,
+        isAborted ? canvas.theme.abortFill : canvas.theme.yesFill,
       ]
     ).map { phase, fill in
       let from = time.position(phase.from) + 0.75

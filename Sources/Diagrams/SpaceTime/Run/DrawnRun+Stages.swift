@@ -127,7 +127,9 @@ extension DrawnRun {
   }
 
   /// Whether a rule is broken, and how far each node has come is why; or a bare lane says that its node has not heard: then all are drawn.
-  private var doStagesExplain: Bool { !facts.violations.isEmpty && facts.liars.isEmpty || spreadsOneItem }
+  private var doStagesExplain: Bool {
+    showsOutcomes || !facts.violations.isEmpty && facts.liars.isEmpty || spreadsOneItem
+  }
 
   /// Those that belong to these key messages: one begins before the plot, or with a line and not after the last remark.
   func stages(among lines: [Arrow]) -> [Stage] {

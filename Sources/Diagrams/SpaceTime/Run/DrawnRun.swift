@@ -96,6 +96,8 @@ struct DrawnRun {
   var showsHoldings = false
   /// What its lanes show beside roles.
   var stages: [Stage] = []
+  /// Whether those tell what each node is left with, as in a ``CutStrip``.
+  var showsOutcomes = false
   /// When nodes entered a state of which no line tells, only what others say of them.
   let concluded: [NodeID: Set<Instant>]
   /// The first event of each node, when that is well inside the run: before it nothing is known of the node.

@@ -1,0 +1,120 @@
+import Facts
+import Telling
+import Timelines
+
+extension Passage {
+  /// In latencies: the most that is to scale in a climax, and in one that has room for another part behind a tear; and the silence from
+  /// which on it is torn.
+  private static let reachOfClimax = (whole: 9.0, part: 4.5, silence: 2.0)
+
+  /// What comes of the only cut of a run without leaders: the messages of the weightiest remark since the cut first stops one, and those of
+  /// other remarks while there is room. Nil where no remark tells of a node that hears something.
+  static func climax(of story: DrawnRun) -> Passage? {
+    let chains = CausalChains(in: story)
+    let onset = story.arrows.first { $0.fate == .lost(.partition) }?.start ?? story.firstFault ?? story.from
+    // A remark on all nodes stands at whichever of them is last.
+    let told = story.toldByWeight.filter { $0.at >= onset && $0.node != nil }.compactMap(chains.step)
+    let steps = told.filter { $0.at == story.caption.focus } + told
+    let tales = steps.map { Tale(of: $0, since: onset, chains) }
+    guard var climax = tales.first(where: { $0.isHeard && $0.arrived > 2 }) ?? tales.first(where: \.isHeard) else {
+      return nil
+    }
+    for tale in tales where !tale.arrows.isEmpty {
+      let both = climax.joined(with: tale)
+      let (before, after) = (climax.extent(story.typicalLatency), both.extent(story.typicalLatency))
+      // Of what only dies at the wall the overview says enough, unless a client or all participants wait for it.
+      let isAwaited = story.showsHoldings || story.isWordOfManager(tale.steps[0])
+      let hasRoom = before.tears == 0 && before.toScale <= reachOfClimax.part
+      let tears = !hasRoom ? 0 : isAwaited ? 2 : tale.isHeard ? 1 : 0
+      if after.toScale <= reachOfClimax.whole, after.tears <= before.tears + tears { climax = both }
+    }
+    let spans = climax.spans
+    return Passage(
+      window: ZoomWindow(from: spans[0].from, to: spans.map(\.to).reduce(.zero, max)),
+      arrows: Array(climax.arrows).inOrderOfSending)
+  }
+
+  /// Some steps, with what brings them about and what leaves in them.
+  private struct Tale {
+    /// Not empty.
+    var steps: [NodeStep]
+    var arrows: Set<Arrow>
+
+    /// Of a timeout it has the question with its answers; of a broadcast what is stopped; and of what the step asks, the answers up to that
+    /// which settles it.
+    ///
+    /// - Parameter onset: what has arrived well before is no part of it.
+    init(of step: NodeStep, since onset: Instant, _ chains: CausalChains) {
+      let (story, causality) = (chains.story, chains.causality)
+      func round(from step: NodeStep) -> [Arrow] {
+        let sent = chains.sequel(of: step)
+        let answers = sent.flatMap { causality.sent[$0.arrival] ?? [] }.filter { $0.isAnswer && $0.target == step.node }
+        // In a store the last answer may bring about a repair.
+        let last = story.showsHoldings ? nil : answers.filter(causality.changesReceiver).map(\.end).min()
+        let counted = answers.filter { $0.end <= last ?? .never }
+        return sent + counted + counted.flatMap { chains.sequel(of: $0.arrival) }
+      }
+      // How a long wait has begun, the overview shows.
+      let timeouts = story.timeouts(before: step)
+      let long = timeouts.first { $0.length > story.typicalLatency * CausalChains.reach }
+      let earliest = max(onset - story.typicalLatency, long?.expiry.at ?? story.from)
+      let asked = timeouts.prefix(1).map(\.setting).filter { $0.at >= earliest }
+      let chain = chains.chain(to: step)
+      let fans = chain.filter { $0.source == step.node && !$0.isAnswer }.flatMap { round(from: $0.departure) }
+      let own = chain + (asked + [step]).flatMap(round) + fans.filter { story.showsHoldings || $0.isLost && !$0.isAnswer }
+      // A manager goes by all votes.
+      let votes = story.arrows.filter {
+        story.isWordOfManager(step) && $0.start < step.at && [$0.source, $0.target].contains(step.node)
+      }
+      steps = [step]
+      arrows = Set((own.filter { $0.end >= earliest } + votes).filter { !$0.isDuplicate && story.contains($0.end) })
+    }
+
+    var arrived: Int { arrows.count { !$0.isLost } }
+
+    /// Whether something reaches the node of its first step.
+    var isHeard: Bool { arrows.contains { !$0.isLost && $0.target == steps[0].node } }
+
+    /// By start.
+    var spans: [(from: Instant, to: Instant)] {
+      (arrows.map { ($0.start, $0.end) } + steps.map { ($0.at, $0.at) }).sorted { $0 < $1 }
+    }
+
+    func joined(with other: Tale) -> Tale {
+      var both = self
+      (both.steps, both.arrows) = (steps + other.steps, arrows.union(other.arrows))
+      return both
+    }
+
+    /// How many latencies of it are to scale, and how many tears lie between them.
+    func extent(_ latency: Elapsed) -> (toScale: Double, tears: Int) {
+      func latencies(_ length: Elapsed) -> Double { Double(length.microseconds) / Double(max(latency.microseconds, 1)) }
+      var (end, toScale, tears) = (spans[0].from, 0.0, 0)
+      for (from, to) in spans where to > end {
+        let isTorn = latencies(from - end) > reachOfClimax.silence
+        toScale += latencies(to - (isTorn ? from : end))
+        (end, tears) = (to, tears + (isTorn ? 1 : 0))
+      }
+      return (toScale, tears)
+    }
+  }
+
+  /// The same on these lanes. Of what a wall stops, ``StoppedLines/shortestOfEachStep`` stay.
+  func among(_ lanes: [NodeID], in story: DrawnRun) -> Passage {
+    var passage = self
+    passage.absent = Set(story.timeline.nodeIDs).subtracting(lanes)
+    let between = arrows.filter(lanes.joins)
+    let stopped = StoppedLines(among: between, on: lanes, of: story).shortestOfEachStep
+    passage.arrows = between.filter { $0.fate != .lost(.partition) || stopped.contains($0) }
+    passage.window.from = passage.arrows.first?.start ?? window.from
+    return passage
+  }
+}
+
+extension DrawnRun {
+  /// Whether the manager of two phases decides in that step.
+  fileprivate func isWordOfManager(_ step: NodeStep) -> Bool {
+    step.node == facts.transaction?.manager && facts.decided.contains { $0.node == step.node && $0.at == step.at }
+      && hasTwoPhases
+  }
+}

@@ -1,0 +1,134 @@
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+/// What the strip of a commit or a store with one cut shows where. The overview has the wall to scale, and ribbons for what each node is left with;
+/// the ``Passage/climax(of:)`` is enlarged below, on the same lanes.
+struct CutStrip {
+  /// With its lanes in their order.
+  let overview: Overview
+  let bystanders: Bystanders?
+  let zoom: ZoomPanel
+  /// The messages that the overview draws.
+  let lines: [Arrow]
+
+  /// So many lanes stay when others share a row.
+  private static let leastLanes = 5
+  /// In pixels: a broadcast that advances less is a blot, and so are crosses that stand closer than half of that.
+  private static let leastSlant = 28.0
+  /// As a rule.
+  private static let mostRemarks = 5
+
+  /// Nil where more goes wrong than the cut, the run has no outcomes, or no climax.
+  init?(of whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
+    guard whole.sparesCrowds || whole.mayRearrange, !whole.keepsEnds, (5...12).contains(whole.timeline.nodes.count), whole.facts.faults.count == 1,
+      whole.facts.cuts.first?.isComplete(among: whole.timeline.nodes.count) == true, whole.facts.notes.isEmpty,
+      options.nodes.isEmpty, !whole.facts.hasGroups, whole.arrows.count <= SpaceTimeFigure.mostArrows,
+      !whole.arrows.contains(where: \.isLostByChance), var story = whole.withOutcomes?.untilSettled,
+      let climax = Passage.climax(of: story)
+    else { return nil }
+    (story.showsChains, story.sparesCrowds, story.mayRearrange) = (true, true, true)
+    let plain = Overview(story, options, canvas)
+    let alike = Self.surplus(beside: climax, in: plain.explaining(only: climax.arrows))
+    let arranged = Self.arranged(plain.ordered(as: plain.order.filter { !alike.contains($0) }), for: climax)
+    let few = alike.isEmpty ? nil : plain.narrowedKeepingOrder(to: arranged.order)
+    let needed = Self.lanes(of: climax.among(arranged.order, in: story), in: arranged)
+    guard plain.time.folds.isEmpty, alike.isEmpty || few != nil,
+      let zoom = arranged.wholeEnlargement(of: climax.among(needed, in: story))
+    else { return nil }
+    (bystanders, self.zoom, lines) = (few?.1, zoom, Self.lines(of: arranged, above: zoom))
+    let told = (few?.0 ?? arranged).explaining(only: lines.filter { !$0.isLost } + zoom.arrows)
+    overview = told.with(Self.fewest(of: told.callouts, in: story))
+  }
+
+  /// The first of many remarks to go are that on the heal, which the wall shows, and the slightest of those before the cut.
+  private static func fewest(of remarks: [Callout], in story: DrawnRun) -> [Callout] {
+    let minor = remarks.filter { $0.at == story.facts.cuts[0].stretch.to && $0.node == nil }
+      + remarks.filter { $0.at < story.facts.cuts[0].stretch.from && !$0.isAuthors }.sorted { $0.weight < $1.weight }.prefix(1)
+    let dropped = minor.prefix(max(remarks.count - mostRemarks, 0))
+    return remarks.filter { !dropped.contains($0) }
+  }
+
+  /// Untangled for the climax and for the first message that the wall stops. That one runs down, away from the arrows of clients.
+  private static func arranged(_ overview: Overview, for climax: Passage) -> Overview {
+    let between = overview.arrows.filter(overview.order.joins)
+    let first = between.first { $0.fate == .lost(.partition) }
+    let heard = climax.arrows.filter { !$0.isLost && overview.order.joins($0) }
+    let lanes = overview.untangled(for: heard + [first].compactMap(\.self)).order
+    return overview.ordered(as: first.map(lanes.way) ?? 0 < 0 ? lanes.reversed() : lanes)
+  }
+
+  /// The nodes on one side of the cut that decide after the same stages as another, and have no client, no remark and no part in one; none, or two at least.
+  private static func surplus(beside climax: Passage, in overview: Overview) -> Set<NodeID> {
+    let story = overview.story
+    let told = overview.callouts.compactMap(\.node) + overview.nodes(namedIn: overview.callouts.filter { $0.node != nil })
+    let causality = Causality(story)
+    let movers = climax.arrows.filter { told.contains($0.target) && causality.changesReceiver($0) }.map(\.source)
+    let named = Set(told + movers + story.facts.requests.flatMap(\.attempts).map(\.node))
+    // Who does not decide may be one of those whose answers are counted.
+    let deciders = story.facts.decided.map(\.node).filter(overview.order.contains)
+    let ways = story.facts.cuts[0].sides.map { side -> [NodeID] in
+      let kinds = Dictionary(grouping: side.filter(deciders.contains)) { node in
+        [story.titles[node] ?? ""] + story.stages.filter { $0.node == node }.map(\.words[0])
+      }
+      return kinds.values.flatMap { kind in
+        let lines = kind.map { node in climax.arrows.count { !$0.isLost && [$0.source, $0.target].contains(node) } }
+        let others = zip(kind, lines).filter { !named.contains($0.0) }.sorted { ($1.1, $0.0) < ($0.1, $1.0) }
+        return others.dropFirst(kind.contains(where: named.contains) ? 0 : 1).map(\.0)
+      }.sorted()
+    }
+    let most = (ways.max { $0.count < $1.count } ?? []).suffix(max(overview.order.count - leastLanes, 0))
+    return most.count < 2 ? [] : Set(most)
+  }
+
+  /// Those on which something happens in a passage, and those beside the wall while that stands.
+  private static func lanes(of passage: Passage, in overview: Overview) -> [NodeID] {
+    let (story, order) = (overview.story, overview.order)
+    let heard = passage.arrows.filter { !$0.isLost }.map(\.target)
+    var needed = Set(heard + passage.arrows.map(\.source))
+    needed.formUnion(overview.callouts.filter { passage.window.contains($0.at) }.compactMap(\.node))
+    let cut = story.facts.cuts[0]
+    if cut.stretch.from < passage.window.to, passage.window.from < cut.stretch.to {
+      needed.formUnion(zip(order, order.dropFirst()).filter { cut.separates($0, from: $1) }.flatMap { [$0, $1] })
+    }
+    // One lane less is no gain, and the plots would differ.
+    return needed.count + 1 < order.count ? order.filter(needed.contains) : order
+  }
+
+  /// What the wall stops, as far as it stands apart; and of what is not enlarged, the messages that bring a remark about and, where they
+  /// are slanted, the requests and words that change their receivers.
+  private static func lines(of overview: Overview, above zoom: ZoomPanel) -> [Arrow] {
+    let (story, time, lanes) = (overview.story, overview.time, overview.order)
+    let between = overview.arrows.filter { lanes.joins($0) && story.contains($0.end) && !$0.isDuplicate }
+    var last = -Double.infinity
+    let stopped = StoppedLines(among: between, on: lanes, of: story).shortestOfEachStep.filter { line in
+      guard time.position(line.end) - last >= leastSlant / 2, !overview.runsAmongClients(line, on: lanes) else { return false }
+      last = time.position(line.end)
+      return true
+    }
+    let chains = CausalChains(in: story)
+    let starts = Set(story.stages.map { NodeStep(node: $0.node, at: $0.from) })
+    let remarked = story.showsHoldings ? [] : story.told.filter { !$0.tellsSending && $0.node != nil }
+    let news = remarked.compactMap(chains.step).compactMap(chains.causality.cause).filter { abs(lanes.way(of: $0)) < 3 }
+    let heard = between.filter { line in
+      let changes = chains.causality.changesReceiver(line) || !line.isLost && starts.contains(line.arrival)
+      let isEnlarged = zoom.part.contains(line.end) && !zoom.frame.time.isFolded(line.end)
+      return !isEnlarged && (news.contains(line) || changes && !line.isAnswer && overview.slant >= leastSlant)
+    }
+    return (stopped + heard).inOrderOfSending
+  }
+}
+
+extension DrawnRun {
+  /// The run up to a little after the last thing that happens on a lane, so that the last ribbons have room for their words; with the heal,
+  /// unless the wait for that would be most of it.
+  fileprivate var untilSettled: DrawnRun {
+    let heal = facts.cuts[0].stretch.to
+    let events = localEvents.filter { ![.timer, .heal].contains($0.event.kind) }.map(\.event.time)
+    let last = (events + told.filter { $0.at != heal }.map(\.at)).reduce(from, max)
+    let (span, isWaitedFor) = ((last - from).microseconds, heal - last <= last - from)
+    let end = max(last + Elapsed(microseconds: span / 6), isWaitedFor ? heal + Elapsed(microseconds: span / 12) : last)
+    return from < end && end < to ? part(from: from, to: end) : self
+  }
+}

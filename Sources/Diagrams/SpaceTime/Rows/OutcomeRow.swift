@@ -1,0 +1,81 @@
+import Dialects
+import Facts
+import Scenes
+import Telling
+import Timelines
+
+/// The row above a ``CutStrip`` that says what holds for all nodes: whether the transaction is decided, or which write is the last that is acknowledged.
+struct OutcomeRow {
+  private enum Look { case open, good, plain, broken }
+
+  private struct Block {
+    let from: Instant
+    /// From the longest to the shortest.
+    let words: [String]
+    let look: Look
+  }
+
+  private let title: String
+  /// In order; each lasts until the next.
+  private let blocks: [Block]
+  private let end: Instant
+
+  /// Nil where the run shows no outcomes, or has its ``Phases``.
+  init?(of story: DrawnRun) {
+    guard story.showsOutcomes, !story.hasTwoPhases else { return nil }
+    (title, blocks) = story.showsHoldings ? ("value", Self.writes(in: story)) : ("outcome", Self.decisions(in: story))
+    end = story.to
+    if blocks.isEmpty { return nil }
+  }
+
+  private static func writes(in story: DrawnRun) -> [Block] {
+    story.acknowledgedWrites.enumerated().map { index, write in
+      let text = story.text(write.request.text, limit: 16)
+      return Block(from: write.at, words: ["\(text) is acknowledged", text], look: index.isMultiple(of: 2) ? .open : .good)
+    }
+  }
+
+  private static func decisions(in story: DrawnRun) -> [Block] {
+    let (decided, verb) = (story.facts.decided, story.dialect.words[.decide].done)
+    guard let first = decided.first, let asked = story.facts.requests.first?.at else { return [] }
+    let value = story.text(first.value, limit: 16)
+    let isGood = story.timeline.text(first.value) == story.dialect.capabilities.goodEnd
+    let other = decided.first { $0.value != first.value }.map { other in
+      let both = "\(value) and \(story.text(other.value, limit: 16))"
+      return Block(from: other.at, words: ["both \(both)", both, "both"], look: .broken)
+    }
+    return [
+      Block(from: asked, words: ["nobody has \(verb)", "not \(verb)", "open"], look: .open),
+      Block(from: first.at, words: ["\(value) is \(verb)", value], look: isGood ? .good : .plain),
+    ] + [other].compactMap(\.self)
+  }
+
+  /// Returns the y below it.
+  func draw(from y: Double, _ time: TimeMap, on canvas: inout Canvas) -> Double {
+    let theme = canvas.theme
+    canvas.drawTitle(title, ofRowAt: y, before: time)
+    for (block, to) in zip(blocks, blocks.dropFirst().map(\.from) + [end]) where block.from < to {
+      let left = time.position(block.from) + 0.75
+      let rect = Rect(minX: left, minY: y, maxX: max(time.position(to) - 0.75, left + 1), maxY: y + Metrics.stripHeight)
+      let fill =
+        switch block.look {
+        case .open: theme.appendFill
+        case .good: theme.yesFill
+        case .plain: theme.abortFill
+        case .broken: theme.failFill
+        }
+      canvas.fill(.roundedRect(rect, radius: 2), fill, Tag(.panel, style: "outcome"), in: .band)
+      let words = block.words.first { canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= rect.width - 6 }
+      guard let words else { continue }
+      canvas.text(
+        words, size: Metrics.labelSize, weight: .semibold, color: block.look == .broken ? theme.fail : theme.ink,
+        at: Point(rect.center.x, rect.center.y + 4), anchor: .middle, Tag(.roleWord, style: "outcome"))
+    }
+    return y + Metrics.stripHeight + LeaderStrip.air
+  }
+}
+
+extension Theme {
+  /// The grey of what has ended in nothing; it is seen on the ground of an enlargement too.
+  var abortFill: Color { rule.opacity(0.3).over(paper) }
+}
