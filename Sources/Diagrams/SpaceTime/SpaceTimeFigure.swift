@@ -52,8 +52,9 @@ enum SpaceTimeFigure {
       return scene
     }
     story.showsDecisive = isOfOutage
-    let overview = Overview(story, options, canvas)
     let mayTrim = isWhole && options.enlargements && options.annotations.isEmpty
+    if mayTrim { story = story.withDecisions }
+    let overview = Overview(story, options, canvas)
     if mayTrim, let form = StripForm(aroundCutOf: story, options, canvas) { return form.scene(canvas) }
     guard story.showsGist else {
       if isWhole, options.enlargements, options.nodes.isEmpty, let form = StripForm(rumorOf: story, options, canvas) {

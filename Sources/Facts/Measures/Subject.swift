@@ -63,6 +63,14 @@ extension RunFacts {
   /// What `decide` events call the bad end of a transaction.
   package static let abort = "abort"
 
+  /// Whether its one request is a transaction, of two phases or any other kind, and some node has ended that; none does so twice. O(decisions).
+  package var commitsOrAborts: Bool {
+    let ends = [dialect.capabilities.goodEnd, Self.abort]
+    return requests.count == 1 && !decided.isEmpty && Set(decided.map(\.node)).count == decided.count
+      && !dialect.capabilities.has(.decree) && decisions.count <= 2
+      && (transaction != nil || decided.allSatisfy { ends.contains(text($0.value)) })
+  }
+
   /// Whether nodes of the run may convict others, so that "nobody" says something of it.
   package var tellsOfAccusations: Bool { dialect.capabilities.has(.accusation) }
 

@@ -56,6 +56,6 @@ rules:
 principles:
   steps:
     takes-over: Any acceptor can finish with a higher ballot, as long as a majority of them answers.
-    terminates: Whoever leads is an acceptor itself, and needs only a majority of them.
+    terminates: It goes by the votes that a majority of the acceptors have; one that they all lack counts as no.
   sendings:
     prepared: Each vote is decided by its own instance of Paxos among the acceptors.

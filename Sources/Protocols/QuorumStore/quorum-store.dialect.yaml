@@ -50,7 +50,7 @@ rules:
   - no violation recorded
 principles:
   write: A key has N copies, and a write waits for W answers.
-  read: A read waits for R answers. With R + W ≤ N, or with stand-ins, it may miss an acknowledged write.
+  read: A read waits for R answers. With R + W > N and no stand-ins, its quorum meets that of any write.
   siblings: A write replaces only what its coordinator has seen. Other values stay, for a client to merge.
   steps:
     sloppy: Stand-ins count towards a quorum, so two quorums need no longer meet.

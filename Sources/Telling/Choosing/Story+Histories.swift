@@ -22,7 +22,16 @@ extension Story {
       return readMeetsWrite() ?? RequestsServed.of(facts)
     }
     let siblings = facts.requests.allSatisfy(\.succeeded) ? facts.requests.lazy.compactMap(readsSiblings).first : nil
-    return readOfRefused() ?? siblings ?? readMeetsWrite() ?? writeAtCut() ?? RequestsServed.of(facts)
+    return readOfRefused() ?? siblings ?? readMeetsWrite() ?? writeAtCut() ?? harmlessCut() ?? RequestsServed.of(facts)
+  }
+
+  /// Where the only fault is a cut that stops nothing, though it stands while one of several requests is made, and all of these are done.
+  private func harmlessCut() -> CutSparesRequests? {
+    guard let cut = onlyFault?.cut, cut.lost == 0, facts.requests.count > 1, facts.requests.allSatisfy(\.succeeded),
+      facts.unheardRequests.isEmpty, facts.requests.contains(where: { cut.stretch.holds(at: $0.at) }),
+      let served = RequestsServed.of(facts)
+    else { return nil }
+    return CutSparesRequests(cut: cut, done: served.done)
   }
 
   /// Where the only fault is a cut, the last write is asked for during that, and the last request reads its key afterwards: that the write is
@@ -53,7 +62,7 @@ extension Story {
   /// Nil unless it is a read that is answered with the values of two writes, each of which only one request has asked for.
   func readsSiblings(_ read: ClientRequest) -> ReadsSiblings? {
     guard read.succeeded, words.isRead(read), read.key != nil, let answer = read.answered else { return nil }
-    let found = words.siblings(in: read.answer)
+    let found = words.siblings(in: read)
     let writes = facts.requests.filter { words.isWrite($0) && $0.key == read.key }
     let own = writes.filter { $0.value.map { found.contains(words.text($0)) } == true }
     guard found.count == 2, own.count == 2, own[0].value != own[1].value,

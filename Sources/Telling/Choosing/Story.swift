@@ -211,7 +211,7 @@ struct Story {
       drafts += lossRemarks().map {
         isAnswered ? Draft($0.sentence, at: $0.at, node: $0.node, Weight.answeredLoss) : $0
       }
-    } else if facts.transaction != nil, needsExplaining, facts.faults.isEmpty, facts.firstLosses.first?.cause == .loss {
+    } else if needsExplaining, doesFirstLossHoldUpTransaction {
       // A transaction needs every message, and among many lanes a cross does not say for whom one was.
       drafts += lossRemarks().prefix(1).map { Draft($0.sentence, at: $0.at, node: $0.node, Weight.answeredLoss) }
     }
@@ -219,6 +219,16 @@ struct Story {
     drafts += sendingRemarks(beside: withoutRepeats(drafts))
     // What was over when the part that is told begins is no news.
     return withoutRepeats(drafts.filter { $0.at >= facts.begin && isShown($0.node) && isOfShown($0.sentence) })
+  }
+
+  /// Whether chance takes it from two phases; or the only cut does, before anybody has decided, where a third node
+  /// then ends the transaction: that loss is why it has to.
+  private var doesFirstLossHoldUpTransaction: Bool {
+    guard let first = facts.firstLosses.first else { return false }
+    if facts.transaction != nil { return facts.faults.isEmpty && first.cause == .loss }
+    let lost = facts.message(first.message)
+    return facts.nodes.count > 4 && facts.commitsOrAborts && onlyTrouble?.cut != nil && milestone() != nil
+      && first.at < facts.decided[0].at && ![lost.source, lost.target].contains(facts.decided[0].node)
   }
 
   /// Who takes office beside another does not say so where a remark of that instant tells of both.

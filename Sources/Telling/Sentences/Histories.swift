@@ -1,5 +1,5 @@
 package import Facts
-package import Timelines
+import Timelines
 
 /// "A client reads nothing from x, though x=1 was acknowledged before": a read that misses a write which was over when it began.
 struct StaleRead: Headline, Remark {
@@ -145,6 +145,17 @@ struct ReadsMissedWrite: Headline {
   }
 }
 
+/// "The cut stops no message, and all three requests are served".
+struct CutSparesRequests: Headline {
+  let cut: Cut
+  let done: Count
+
+  func wordings(in words: Wording) -> [String] {
+    let all = done.number == 2 ? "both" : "all \(Wording.word(done.number))"
+    return ["The cut stops no message, and \(all) requests are served"]
+  }
+}
+
 /// "A reads both x=1 and x=2: neither write knew of the other."
 struct ReadsSiblings: Headline {
   let read: ClientRequest
@@ -198,6 +209,6 @@ extension Wording {
 
   package func isWrite(_ request: ClientRequest) -> Bool { request.function.map { text($0) } == "write" }
 
-  /// The values in a copy, or in the answer to a read: "1 or 2" has two.
-  package func siblings(in copy: LabelID) -> [String] { text(copy).split(separator: " or ").map(String.init) }
+  /// The values in the answer to a read: "1 or 2" has two.
+  func siblings(in read: ClientRequest) -> [String] { text(read.answer).split(separator: " or ").map(String.init) }
 }

@@ -11,7 +11,8 @@ extension Passage {
   /// other remarks while there is room. Nil where no remark tells of a node that hears something.
   static func climax(of story: DrawnRun) -> Passage? {
     let chains = CausalChains(in: story)
-    let onset = story.arrows.first { $0.fate == .lost(.partition) }?.start ?? story.firstFault ?? story.from
+    let harmless = story.showsHoldings ? story.firstFault : nil
+    let onset = story.arrows.first { $0.fate == .lost(.partition) }?.start ?? harmless ?? story.from
     // A remark on all nodes stands at whichever of them is last.
     let told = story.toldByWeight.filter { $0.at >= onset && $0.node != nil }.compactMap(chains.step)
     let steps = told.filter { $0.at == story.caption.focus } + told
@@ -22,8 +23,8 @@ extension Passage {
     for tale in tales where !tale.arrows.isEmpty {
       let both = climax.joined(with: tale)
       let (before, after) = (climax.extent(story.typicalLatency), both.extent(story.typicalLatency))
-      // Of what only dies at the wall the overview says enough, unless a client or all participants wait for it.
-      let isAwaited = story.showsHoldings || story.isWordOfManager(tale.steps[0])
+      // Of what only dies at the wall the overview says enough, unless a client or all participants wait for it, or the headline tells of it.
+      let isAwaited = story.showsHoldings || story.isWordOfManager(tale.steps[0]) || tale.steps[0].at == story.caption.focus
       let hasRoom = before.tears == 0 && before.toScale <= reachOfClimax.part
       let tears = !hasRoom ? 0 : isAwaited ? 2 : tale.isHeard ? 1 : 0
       if after.toScale <= reachOfClimax.whole, after.tears <= before.tears + tears { climax = both }
@@ -60,8 +61,10 @@ extension Passage {
       let earliest = max(onset - story.typicalLatency, long?.expiry.at ?? story.from)
       let asked = timeouts.prefix(1).map(\.setting).filter { $0.at >= earliest }
       let chain = chains.chain(to: step)
-      let fans = chain.filter { $0.source == step.node && !$0.isAnswer }.flatMap { round(from: $0.departure) }
-      let own = chain + (asked + [step]).flatMap(round) + fans.filter { story.showsHoldings || $0.isLost && !$0.isAnswer }
+      let fans = chain.filter { $0.source == step.node && !$0.isAnswer }.flatMap { line in
+        round(from: line.departure).filter { story.showsHoldings || line.isLost || $0.isLost && !$0.isAnswer }
+      }
+      let own = chain + (asked + [step]).flatMap(round) + fans
       // A manager goes by all votes.
       let votes = story.arrows.filter {
         story.isWordOfManager(step) && $0.start < step.at && [$0.source, $0.target].contains(step.node)

@@ -63,17 +63,17 @@ struct StoppedLines {
     }
   }
 
-  /// In order of sending: the shortest line of each step, if it passes one lane at most on its way to the wall. An answer may pass none, and the first of all two.
+  /// In order of sending: the shortest line of each step, if it passes one lane at most on its way to the wall. An answer may pass none, and the first of all two. One of which a remark tells is among them.
   var shortestOfEachStep: [Arrow] {
     let shortest = Dictionary(grouping: atWalls, by: \.departure).values.compactMap { fan in
-      fan.min { (length(of: $0), $0.message) < (length(of: $1), $1.message) }
+      fan.first(where: story.isToldLost) ?? fan.min { (length(of: $0), $0.message) < (length(of: $1), $1.message) }
     }
     let first = shortest.min { ($0.start, $0.message) < ($1.start, $1.message) }
     return shortest.filter { line in
       guard let place = lanes.firstIndex(of: line.source) else { return false }
       let ahead = lanes.way(of: line) > 0 ? Array(lanes[place...]) : lanes[...place].reversed()
       let passed = ahead.dropFirst().prefix { lane in !story.facts.cuts.contains { $0.separates(line.source, from: lane) } }
-      return passed.count <= (line == first ? 2 : line.isAnswer ? 0 : 1)
+      return story.isToldLost(line) || passed.count <= (line == first ? 2 : line.isAnswer ? 0 : 1)
     }.inOrderOfSending
   }
 

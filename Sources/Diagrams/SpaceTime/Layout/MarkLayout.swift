@@ -199,7 +199,7 @@ struct MarkLayout: Hashable {
       let (entry, verb) = (timeline.entries[event.entry], story.dialect.words[.commit])
       let value = timeline.text(entry.value)
       return [value.isEmpty ? "\(verb.many) \(entry.index)" : "\(value) \(verb.done)", verb.many]
-    case .decision where sign.isFirst && !story.showsOutcomes:
+    case .decision where sign.isFirst:
       // Among the fans of two phases, the value alone would be taken for the name of a message.
       return ["\(story.dialect.words[.decide].one) \(text)"] + (story.hasTwoPhases ? [] : [text])
     case .detection:

@@ -17,6 +17,8 @@ struct CutStrip {
   private static let leastLanes = 5
   /// In pixels: a broadcast that advances less is a blot, and so are crosses that stand closer than half of that.
   private static let leastSlant = 28.0
+  /// With less, the two plots would be the same twice.
+  private static let leastEnlargement = 1.5
   /// As a rule.
   private static let mostRemarks = 5
 
@@ -35,7 +37,8 @@ struct CutStrip {
     let few = alike.isEmpty ? nil : plain.narrowedKeepingOrder(to: arranged.order)
     let needed = Self.lanes(of: climax.among(arranged.order, in: story), in: arranged)
     guard plain.time.folds.isEmpty, alike.isEmpty || few != nil,
-      let zoom = arranged.wholeEnlargement(of: climax.among(needed, in: story))
+      let zoom = arranged.wholeEnlargement(of: climax.among(needed, in: story)),
+      zoom.frame.time.scale >= Self.leastEnlargement * plain.time.scale
     else { return nil }
     (bystanders, self.zoom, lines) = (few?.1, zoom, Self.lines(of: arranged, above: zoom))
     let told = (few?.0 ?? arranged).explaining(only: lines.filter { !$0.isLost } + zoom.arrows)
@@ -53,7 +56,7 @@ struct CutStrip {
   /// Untangled for the climax and for the first message that the wall stops. That one runs down, away from the arrows of clients.
   private static func arranged(_ overview: Overview, for climax: Passage) -> Overview {
     let between = overview.arrows.filter(overview.order.joins)
-    let first = between.first { $0.fate == .lost(.partition) }
+    let first = between.first(where: overview.story.isToldLost) ?? between.first { $0.fate == .lost(.partition) }
     let heard = climax.arrows.filter { !$0.isLost && overview.order.joins($0) }
     let lanes = overview.untangled(for: heard + [first].compactMap(\.self)).order
     return overview.ordered(as: first.map(lanes.way) ?? 0 < 0 ? lanes.reversed() : lanes)
@@ -103,7 +106,8 @@ struct CutStrip {
     let between = overview.arrows.filter { lanes.joins($0) && story.contains($0.end) && !$0.isDuplicate }
     var last = -Double.infinity
     let stopped = StoppedLines(among: between, on: lanes, of: story).shortestOfEachStep.filter { line in
-      guard time.position(line.end) - last >= leastSlant / 2, !overview.runsAmongClients(line, on: lanes) else { return false }
+      let hasRoom = time.position(line.end) - last >= leastSlant / 2 && !overview.runsAmongClients(line, on: lanes)
+      guard hasRoom || story.isToldLost(line) else { return false }
       last = time.position(line.end)
       return true
     }
@@ -122,12 +126,12 @@ struct CutStrip {
 
 extension DrawnRun {
   /// The run up to a little after the last thing that happens on a lane, so that the last ribbons have room for their words; with the heal,
-  /// unless the wait for that would be most of it.
+  /// unless the wait for that would be most of it and the wall has stopped something by then.
   fileprivate var untilSettled: DrawnRun {
     let heal = facts.cuts[0].stretch.to
     let events = localEvents.filter { ![.timer, .heal].contains($0.event.kind) }.map(\.event.time)
     let last = (events + told.filter { $0.at != heal }.map(\.at)).reduce(from, max)
-    let (span, isWaitedFor) = ((last - from).microseconds, heal - last <= last - from)
+    let (span, isWaitedFor) = ((last - from).microseconds, heal - last <= last - from || facts.cuts[0].lost == 0)
     let end = max(last + Elapsed(microseconds: span / 6), isWaitedFor ? heal + Elapsed(microseconds: span / 12) : last)
     return from < end && end < to ? part(from: from, to: end) : self
   }

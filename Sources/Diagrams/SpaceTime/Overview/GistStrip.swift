@@ -74,7 +74,7 @@ struct GistStrip {
     let isTicked =
       zooms.isEmpty
       ? isSteep || !plain.story.dialect.capabilities.has(.decree)
-      : !plain.story.hasFlappingLinks && !plain.story.isDuel && overview.tries == nil
+      : !plain.story.hasFlappingLinks && !plain.story.isDuel && overview.tries == nil && !plain.story.showsOutcomes
     let rest = overview.arrows.filter { isTicked && !drawn.contains($0.message) && lanes.contains($0.target) }
     terms = Self.terms(of: plain.story, lanes: lanes.count, isEnlarged: !zooms.isEmpty)
     let heard = RoundTicks(among: rest, in: overview, terms: terms)
@@ -180,7 +180,11 @@ struct GistStrip {
   /// there is why another is elected, or nothing is decided.
   private static func roundsInVain(among arrows: [Arrow], on lanes: [NodeID], _ story: DrawnRun) -> Set<Int> {
     let decidesOneValue = story.dialect.capabilities.has(.decree)
-    let futile = arrows.filter { story.isInVain($0) || decidesOneValue && $0.messageClass == .ask }
+    // Else the only wall would seem to stop nothing of a leader that goes on.
+    let hasOneWall = story.cutOfLoneLeader != nil
+    let futile = arrows.filter {
+      story.isInVain($0) || decidesOneValue && $0.messageClass == .ask || hasOneWall && $0.messageClass == .append
+    }
     return story.hasFlappingLinks ? [] : Set(futile.filter { abs(lanes.way(of: $0)) == 2 }.map(\.message))
   }
 

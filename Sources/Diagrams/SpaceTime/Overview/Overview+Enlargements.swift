@@ -132,9 +132,9 @@ extension Overview {
     }
   }
 
-  /// Below incidents and transactions: the followers that have no line and no sign in an enlargement, and are not all there is to a side of a cut.
+  /// Below incidents, transactions and outcomes: the followers that have no line and no sign in an enlargement, and are not all there is to a side of a cut.
   private func idleLanes(of zoom: ZoomPanel) -> [NodeID] {
-    guard story.showsIncidents || story.hasOnlyVotes, options.nodes.isEmpty else { return [] }
+    guard story.showsIncidents || story.hasOnlyVotes || story.showsOutcomes, options.nodes.isEmpty else { return [] }
     let (part, lanes) = (zoom.part, zoom.frame.order)
     let signed = part.localEvents.map(\.event).filter { [.request, .response, .note].contains($0.kind) }.map(\.node)
     let told = callouts.filter { part.contains($0.at) }.compactMap(\.node)
@@ -156,14 +156,13 @@ extension Overview {
     return busy.count < 2 ? [] : lanes.filter { !busy.contains($0) && !alone.contains($0) }
   }
 
-  /// The same with one row for the acceptors on the larger side of its one cut that have no client and no remark above `zoom`, but for the two
-  /// nearest to the wall; nil where those are fewer than two, or not all decide.
+  /// The same with one row for the acceptors on the larger side of its one cut that decide, and have no client and no remark above `zoom`, but for the two
+  /// nearest to the wall; nil where those are fewer than two.
   func withProposers(above zoom: ZoomPanel) -> (Overview, Bystanders)? {
-    guard let larger = story.facts.cuts.first?.sides.max(by: { $0.count < $1.count }),
-      story.facts.decided.count == story.nodes.count
-    else { return nil }
+    guard let larger = story.facts.cuts.first?.sides.max(by: { $0.count < $1.count }) else { return nil }
     let side = order.filter(larger.contains)
     var needed = Set(order.first == side.first ? side.suffix(2) : side.prefix(2))
+    needed.formUnion(Set(side).subtracting(story.facts.decided.map(\.node)))
     needed.formUnion(story.facts.elections.flatMap(\.candidates) + story.facts.notes.compactMap(\.node))
     needed.formUnion(story.facts.requests.flatMap(\.attempts).map(\.node))
     needed.formUnion(callouts.filter { !zoom.part.contains($0.at) }.compactMap(\.node))

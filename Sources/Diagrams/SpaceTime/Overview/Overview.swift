@@ -295,7 +295,8 @@ struct Overview {
 
   /// The same with its lanes in the best order for a passage, and the nodes that are absent from it in a row below the others. Nil where they cannot stand there.
   func untangled(for passage: Passage) -> (Overview, Bystanders)? {
-    narrowedEitherWay(to: onLanes(of: passage).order)
+    let lanes = onLanes(of: passage).order
+    return (story.cutOfLoneLeader == nil ? nil : narrowedKeepingOrder(to: lanes)) ?? narrowedEitherWay(to: lanes)
   }
 
   /// Upside down where the others cannot stand below the lanes as they are.
@@ -329,11 +330,14 @@ struct Overview {
     return ways.max { $0.1.nodes.count < $1.1.nodes.count }
   }
 
-  /// Upside down an order is as good: the first leader stands above the second, as they are told.
+  /// Upside down an order is as good: the first leader stands above the second, as they are told; and the only one above the wall of the only
+  /// cut, so that what it loses there does not run among the arrows of its clients.
   private func untangled(_ lanes: [NodeID], for arrows: [Arrow]) -> [NodeID] {
     let order = LaneOrder.evenlyUntangled(lanes, for: arrows, in: story)
     let places = story.facts.leaderships.compactMap { order.firstIndex(of: $0.node) }
-    guard let first = places.first, let second = places.first(where: { $0 != first }) else { return order }
+    guard let first = places.first else { return order }
+    let beyond = order.firstIndex { story.cutOfLoneLeader?.separates(order[first], from: $0) == true }
+    guard let second = places.first(where: { $0 != first }) ?? beyond else { return order }
     return first < second ? order : order.reversed()
   }
 
@@ -386,7 +390,7 @@ struct Overview {
       phases.draw(from: y, time, .right, on: &canvas)
       y += Phases.breadth + LeaderStrip.air
     }
-    y = OutcomeRow(of: story)?.draw(from: y, time, on: &canvas) ?? y
+    if time.folds.isEmpty, let row = OutcomeRow(of: story) { y = row.draw(from: y, time, on: &canvas) }
     y = story.lease(inOverviewOn: time)?.draw(on: time, from: y - 3, on: &canvas) ?? y
     y = clients?.draw(from: y, on: &canvas) ?? y
     return signs.draw(from: y, time, on: &canvas)
@@ -395,7 +399,7 @@ struct Overview {
   /// How the lanes are drawn below rows that begin at `top`.
   func style(ribbon: Double, labels: Panel.Style.Labels, hasBars: Bool, below top: Double) -> Panel.Style {
     Panel.Style(
-      paper: options.theme.paper, ribbon: ribbon, isOverview: true, labels: labels, labelsWithTerm: !hasBars,
+      paper: options.theme.paper, ribbon: ribbon, isOverview: true, labels: labels, labelsWithTerm: !hasBars && !story.showsOutcomes,
       hasBars: hasBars, hasClients: clients == nil && tries == nil, tearsFrom: top + annotations.height - 4)
   }
 

@@ -49,7 +49,7 @@ struct RightFrame {
       drawn =
         Self.withoutSlivers(drawn, in: story, arrows) + rooms.filter { from + story.typicalLatency < $0 && $0 < to }
     }
-    if story.showsOutcomes { drawn = Self.withoutSlivers(drawn, in: story, arrows) }
+    if story.showsOutcomes, !story.showsGist { drawn = Self.withoutSlivers(drawn, in: story, arrows) }
     let (first, last) = (drawn.min() ?? to, drawn.max() ?? from)
     let undrawn = (folding?.undrawn ?? []).filter { $0.start < last && $0.end > first }
     let anchors = (drawn + undrawn.flatMap { [$0.start, end($0), $0.end] }.filter { first < $0 && $0 < last }).sorted()
@@ -79,7 +79,7 @@ struct RightFrame {
     let surrenders = ofBallots.filter {
       $0.kind == .state && $0.role == .follower && $0.time > story.from && !story.isFault(at: $0.time)
     }
-    let minor = Set(ends + (story.showsOutcomes ? [] : clients))
+    let minor = Set(ends + (story.showsGist ? clients : []))
       .subtracting(headed.filter { $0.attempts.count == 1 }.map(\.at))
       .subtracting(story.changes.filter { !ends.contains($0) })
       .union(surrenders.map(\.time))

@@ -250,7 +250,7 @@ struct ZoomPanel {
 
   /// What it shows, in the parts that an overview tells apart: a gist may tear out more than it keeps.
   func parts(under overview: TimeMap) -> [(from: Instant, to: Instant)] {
-    guard part.showsGist || part.showsOutcomes else { return [shown] }
+    guard part.showsGist || part.showsOutcomes || part.suspectOfRibbons != nil else { return [shown] }
     return frame.time.windows.reduce(into: []) { parts, window in
       if let last = parts.last, overview.position(window.from) - overview.position(last.to) < Self.leastGapBetweenParts
       {
@@ -295,7 +295,7 @@ struct ZoomPanel {
       let rows = zooms.count == 1 ? zoom.drawRows(from: top, on: &canvas) : top
       var style = Panel.Style(
         paper: canvas.theme.panel, ribbon: Metrics.rightZoomRibbon, isOverview: false, labels: .all,
-        labelsWithTerm: true,
+        labelsWithTerm: zoom.part.showsGist || !zoom.part.showsOutcomes,
         hasClients: zoom.hasClients, tearsFrom: rows > top ? top : nil,
         leavesRoomForClients: zooms.contains { $0.hasClients && $0.frame.hasClientsAtTop },
         witness: zoom.witness, backdrop: zoom.backdrop,

@@ -16,7 +16,7 @@ extension Panel {
     let hasBareVoters = axes.orientation == .down && style.terms == .ofCandidates && style.labelsWithTerm
     let hasNoPills =
       (story.showsChains || story.mayRearrange && !story.facts.hasRoles) && (pills.isEmpty || story.showsHoldings)
-    if hasNoPills || hasBareVoters, arrow.messageClass == .ask,
+    if hasNoPills && !story.showsOutcomes || hasBareVoters, arrow.messageClass == .ask,
       arrow.term.isKnown, !arrow.isLost,
       arrow.detail.isEmpty,
       arrows.contains(where: { $0.arrow.messageClass == .ask && $0.arrow.term != arrow.term })

@@ -91,9 +91,13 @@ extension Panel {
     }
   }
 
-  /// Whether the ribbon that begins at a step or a suspicion says the value or the suspect which the words of that would.
+  /// Whether the ribbon that begins at a step, a suspicion or a decision says the value or the suspect which the words of that would.
   func stageSays(_ mark: MarkLayout) -> Bool {
-    (mark.isMilestone || mark.kind == .detection)
+    if mark.kind == .decision, story.showsOutcomes {
+      let label = stageLabels.first { $0.node == mark.node && $0.stretch.from == mark.at }
+      return style.isOverview || label.map { !story.showsGist || $0.text != $0.stretch.words.last } == true
+    }
+    return (mark.isMilestone || mark.kind == .detection)
       && stageLabels.contains { label in
         let value = label.stretch.detail
         // Behind a tear, the words of a ribbon are far from its beginning.
@@ -137,18 +141,22 @@ extension Panel {
   }
 }
 
-extension Lane.Stretch {
+extension Stage {
   /// Where the word of a stage has it, its detail stands there, and not at the end.
-  private static let blank = "…"
+  fileprivate static let blank = "…"
 
-  /// "accepted x", "holds F dead"; none without a detail.
-  fileprivate var detailedWords: [String] {
-    detail.isEmpty
-      ? [] : words.map { $0.contains(Self.blank) ? $0.replacing(Self.blank, with: detail) : "\($0) \(detail)" }
+  /// "accepted x", "holds F dead".
+  static func wording(_ word: String, about detail: String) -> String {
+    word.contains(blank) ? word.replacing(blank, with: detail) : "\(word) \(detail)"
   }
+}
+
+extension Lane.Stretch {
+  /// None without a detail.
+  fileprivate var detailedWords: [String] { detail.isEmpty ? [] : words.map { Stage.wording($0, about: detail) } }
 
   /// "accepted", "holds some dead".
-  fileprivate var plainWords: [String] { words.map { $0.replacing(Self.blank, with: "some") } }
+  fileprivate var plainWords: [String] { words.map { $0.replacing(Stage.blank, with: "some") } }
 }
 
 extension StateLook {

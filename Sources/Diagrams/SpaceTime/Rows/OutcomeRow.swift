@@ -4,9 +4,10 @@ import Scenes
 import Telling
 import Timelines
 
-/// The row above a ``CutStrip`` that says what holds for all nodes: whether the transaction is decided, or which write is the last that is acknowledged.
+/// The row above the lanes of a run with one cut that sums up their ribbons: whether anything is decided, which write is the last that is
+/// acknowledged, or what is made of a suspect.
 struct OutcomeRow {
-  private enum Look { case open, good, plain, broken }
+  private enum Look { case open, doubtful, good, plain, broken }
 
   private struct Block {
     let from: Instant
@@ -20,10 +21,15 @@ struct OutcomeRow {
   private let blocks: [Block]
   private let end: Instant
 
-  /// Nil where the run shows no outcomes, or has its ``Phases``.
+  /// Nil where the run shows neither outcomes nor one suspect, or has its ``Phases``.
   init?(of story: DrawnRun) {
-    guard story.showsOutcomes, !story.hasTwoPhases else { return nil }
-    (title, blocks) = story.showsHoldings ? ("value", Self.writes(in: story)) : ("outcome", Self.decisions(in: story))
+    if let suspect = story.suspectOfRibbons, story.showsOpinions {
+      (title, blocks) = ("verdict", Self.opinions(of: suspect, in: story))
+    } else if story.showsOutcomes, !story.hasTwoPhases {
+      (title, blocks) = story.showsHoldings ? ("value", Self.writes(in: story)) : ("outcome", Self.decisions(in: story))
+    } else {
+      return nil
+    }
     end = story.to
     if blocks.isEmpty { return nil }
   }
@@ -39,15 +45,35 @@ struct OutcomeRow {
     let (decided, verb) = (story.facts.decided, story.dialect.words[.decide].done)
     guard let first = decided.first, let asked = story.facts.requests.first?.at else { return [] }
     let value = story.text(first.value, limit: 16)
-    let isGood = story.timeline.text(first.value) == story.dialect.capabilities.goodEnd
     let other = decided.first { $0.value != first.value }.map { other in
       let both = "\(value) and \(story.text(other.value, limit: 16))"
       return Block(from: other.at, words: ["both \(both)", both, "both"], look: .broken)
     }
     return [
-      Block(from: asked, words: ["nobody has \(verb)", "not \(verb)", "open"], look: .open),
-      Block(from: first.at, words: ["\(value) is \(verb)", value], look: isGood ? .good : .plain),
+      Block(from: max(asked, story.from), words: ["nobody has \(verb)", "not \(verb)", "open"], look: .open),
+      Block(from: first.at, words: ["\(value) is \(verb)", value], look: story.isAbort(first) ? .plain : .good),
     ] + [other].compactMap(\.self)
+  }
+
+  /// The gravest that any node has of a suspect which runs all the time.
+  private static func opinions(of suspect: NodeID, in story: DrawnRun) -> [Block] {
+    let stages = story.stages.filter { $0.peers == [suspect] }
+    let name = story.name(of: suspect, within: 16)
+    func words(_ stage: Stage, by who: String) -> [String] { ["\(who) " + Stage.wording(stage.words[0], about: name)] }
+    guard let slightest = stages.first(where: { $0.look != .ruling }) else { return [] }
+    return Set([story.from] + stages.flatMap { [$0.from, $0.to] }).filter(story.contains).sorted().reduce(into: []) {
+      blocks, instant in
+      let held = stages.filter { $0.from <= instant && instant < $0.to }
+      let block =
+        if let verdict = held.first(where: { $0.look == .ruling }) {
+          Block(from: instant, words: words(verdict, by: "somebody") + ["mistaken", "wrong"], look: .broken)
+        } else if let doubt = held.first {
+          Block(from: instant, words: words(doubt, by: "somebody"), look: .doubtful)
+        } else {
+          Block(from: instant, words: words(slightest, by: "nobody") + ["none"], look: .open)
+        }
+      if block.look != blocks.last?.look { blocks.append(block) }
+    }
   }
 
   /// Returns the y below it.
@@ -60,6 +86,7 @@ struct OutcomeRow {
       let fill =
         switch block.look {
         case .open: theme.appendFill
+        case .doubtful: theme.askFill
         case .good: theme.yesFill
         case .plain: theme.abortFill
         case .broken: theme.failFill

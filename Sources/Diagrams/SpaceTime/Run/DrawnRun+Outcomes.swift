@@ -20,25 +20,44 @@ extension DrawnRun {
     return story
   }
 
-  /// From each decision on, and before that the wait of each participant of two phases. Nil unless nodes commit or abort, each once at most.
+  /// From each decision on, and before that the wait of each participant of two phases. Nil unless nodes commit or abort.
   private var endsOfTransaction: [Stage]? {
-    let (decided, good) = (facts.decided, dialect.capabilities.goodEnd)
-    guard facts.requests.count == 1, !decided.isEmpty, Set(decided.map(\.node)).count == decided.count,
-      !dialect.capabilities.has(.decree), facts.decisions.count <= 2,
-      facts.transaction != nil || decided.allSatisfy({ [good, RunFacts.abort].contains(timeline.text($0.value)) })
-    else { return nil }
+    guard facts.commitsOrAborts else { return nil }
     let prepared = dialect.words[.prepare].done
     let waits = (hasOnlyVotes ? facts.transaction?.prepared ?? [] : []).flatMap { vote in
       timesUndecided(of: vote.node, since: vote.at).map {
         Stage(of: vote.node, from: $0.from, to: $0.to, .trying, ["\(prepared): has to wait", prepared])
       }
     }
-    return waits
-      + decided.map {
-        let value = text($0.value, limit: 16)
-        let look = timeline.text($0.value) == good ? StateLook.done : .plain
-        return Stage(of: $0.node, from: $0.at, to: to, look, ["\(dialect.words[.decide].done) \(value)", value])
-      }
+    return waits + ends
+  }
+
+  /// From each decision on. One that a question brings about, of a node that has not voted, says so.
+  private var ends: [Stage] {
+    let causality = Causality(self)
+    return facts.decided.map { decision in
+      let (value, node) = (text(decision.value, limit: 16), decision.node)
+      let words = "\(dialect.words[.decide].done) \(value)"
+      let isAsked = causality.cause(of: NodeStep(node: node, at: decision.at))?.messageClass == .ask
+      let hasVoted = arrows.contains { $0.source == node && $0.start < decision.at }
+      let reason = isAsked && !hasVoted && isAbort(decision) ? ["\(words): it had not voted", "\(value): had not voted"] : []
+      return Stage(of: node, from: decision.at, to: to, isAbort(decision) ? .plain : .done, reason + [words, value])
+    }
+  }
+
+  func isAbort(_ decision: Decision) -> Bool {
+    facts.commitsOrAborts && timeline.text(decision.value) != dialect.capabilities.goodEnd
+  }
+
+  /// The gist of one value and one cut among five nodes and more, with a ribbon from each decision on; any other run as it is.
+  var withDecisions: DrawnRun {
+    guard showsGist, mayRearrange, !keepsEnds, dialect.capabilities.has(.decree), facts.faults.count == 1,
+      facts.cuts.count == 1, facts.decisions.count == 1, facts.diskFaults.isEmpty,
+      Set(facts.decided.map(\.node)).count == facts.decided.count
+    else { return self }
+    var story = self
+    (story.stages, story.showsOutcomes) = (stages + ends, true)
+    return story
   }
 
   /// In the order of their answers.
@@ -50,10 +69,9 @@ extension DrawnRun {
   /// Of each replica from its first copy on: whether it has the last write that is acknowledged, or a later one. Nil unless a few requests read
   /// and write one key, each write with a value of its own.
   private var freshness: [Stage]? {
-    let words = Wording(facts)
     let writes = facts.requests.filter { !facts.isRead($0) }
     guard facts.requests.count <= Self.mostRequests, Set(facts.requests.map(\.key)).count == 1,
-      writes.allSatisfy(words.isWrite), Set(writes.compactMap(\.value)).count == writes.count
+      writes.allSatisfy(Wording(facts).isWrite), Set(writes.compactMap(\.value)).count == writes.count
     else { return nil }
     let acknowledged = acknowledgedWrites
     let copies = localEvents.filter { $0.event.kind == .learn }
@@ -62,9 +80,9 @@ extension DrawnRun {
       let first = own.first?.event.time ?? .never
       let turns = Set(own.map(\.event.time) + acknowledged.map(\.at).filter { $0 > first }).sorted()
       return zip(turns, turns.dropFirst() + [to]).reduce(into: []) { stages, span in
-        let copy = own.last { $0.event.time <= span.0 }.flatMap { timeline.value(ofEvent: $0.index) }
-        let values = copy.map(words.siblings) ?? []
-        let held = writes.filter { $0.value.map { values.contains(timeline.text($0)) } == true }
+        let copy = own.last { $0.event.time <= span.0 }?.index
+        let values = copy.map { timeline.siblings(ofEvent: $0) ?? [timeline.value(ofEvent: $0)].compactMap(\.self) } ?? []
+        let held = writes.filter { $0.value.map(values.contains) == true }
         let lacked = acknowledged.last { write, at in
           at <= span.0 && !held.contains { $0.at >= write.at }
         }
