@@ -58,7 +58,7 @@ principles:
   disruption: A call for a higher view ends the old one, even if its sender hears nobody.
   commit: It takes a majority, so that one of those who begin the next view has it.
   steps:
-    calls: Others join the call. Each sends its log to the next primary once it has heard a majority.
+    calls: Those who hear the call join it. Each sends its log to the next primary once it has a majority.
     gives-up: Who does not see a view begin in time goes on to the next.
     begins-view: Nobody is elected. The new primary takes the most recent log of a majority.
     recovered: It takes no part until enough others have answered, the primary among them.

@@ -49,11 +49,16 @@ extension Passage {
       let (story, causality) = (chains.story, chains.causality)
       func round(from step: NodeStep) -> [Arrow] {
         let sent = chains.sequel(of: step)
-        let answers = sent.flatMap { causality.sent[$0.arrival] ?? [] }.filter { $0.isAnswer && $0.target == step.node }
+        let answers = sent.flatMap { causality.sent[$0.arrival] ?? [] }.filter { $0.target == step.node }
         // In a store the last answer may bring about a repair.
-        let last = story.showsHoldings ? nil : answers.filter(causality.changesReceiver).map(\.end).min()
+        let settling = answers.filter { causality.changesReceiver($0) || causality.sent[$0.arrival] != nil }
+        let last = story.showsHoldings ? nil : settling.map(\.end).min()
         let counted = answers.filter { $0.end <= last ?? .never }
-        return sent + counted + counted.flatMap { chains.sequel(of: $0.arrival) }
+        // A question without its answer would seem to have none.
+        let left = answers.filter { !counted.contains($0) }.map(\.departure)
+        let heeded = sent.filter { !left.contains($0.arrival) || causality.changesReceiver($0) }
+        let next = counted.flatMap { chains.sequel(of: $0.arrival) }
+        return heeded + counted + next.filter { $0.isLost || causality.changesReceiver($0) }
       }
       // How a long wait has begun, the overview shows.
       let timeouts = story.timeouts(before: step)

@@ -150,9 +150,7 @@ struct Passage {
     // One round stands for all.
     let next = arrows.first { $0.messageClass == .ask && $0.start > ask.start }?.start ?? .never
     let round = arrows.filter { $0.start < next }
-    // And the first two refusals for all that have their reason.
-    let refusals = round.filter { $0.messageClass == .no }.sorted { $0.end < $1.end }
-    let others = refusals.dropFirst(2).filter { $0.detail == refusals[0].detail }.map(\.source)
+    let others = Self.repeaters(of: round.filter { $0.messageClass == .no })
     passage.arrows = round.filter { !others.contains($0.source) && !others.contains($0.target) } + [call]
     passage.window.to = min(call.end + story.typicalLatency, story.to)
     return passage

@@ -90,7 +90,7 @@ struct EnlargedGist {
     let story = told.story
     var passage =
       weightiest.fromCrash(in: told) ?? weightiest.fromFirstRound(of: gist, in: story)
-      ?? weightiest.untilReturn(in: story)
+      ?? weightiest.untilReturn(in: story).withFewRefusals(in: story)
     // Of the election and the tries between the two rounds of a command, the overview says enough.
     if story.isRetried || passage.firstRound(of: gist, in: story) != nil {
       passage = passage.lastRound(of: gist, in: story)

@@ -170,7 +170,7 @@ extension DrawnRun {
 
   /// Whether it tells of a commit before the only cut heals, by a leader that has kept its majority and is deposed after the heal, in a run in
   /// which no command is lost.
-  private func isCommitBeforeReturn(_ callout: Callout) -> Bool {
+  func isCommitBeforeReturn(_ callout: Callout) -> Bool {
     guard facts.faults.count == 1, let heal = facts.cuts.first?.stretch.to, callout.at < heal, !callout.backsHeadline,
       caption.focus != callout.at, facts.overwritings.isEmpty,
       facts.commitments.contains(where: { $0.at == callout.at })

@@ -10,12 +10,13 @@ extension Overview {
   static func weightiest(of callouts: [Callout], in story: DrawnRun) -> [Callout] {
     guard story.facts.outages.count <= 4, !story.isChronicle else { return callouts }
     let prelude = story.endOfPrelude
+    func weight(_ callout: Callout) -> Int { story.isCommitBeforeReturn(callout) ? 0 : story.weight(of: callout) }
     let ranked = callouts.indices.filter { index in
       !callouts[index].tellsVacancy && !callouts[index].isAuthors && !story.isPremise(callouts[index])
         && (callouts[index].at > story.from || story.firstFault == story.from || story.keepsEnds)
         && (prelude.map { callouts[index].at > $0 } ?? true)
     }
-    .sorted { (story.weight(of: callouts[$1]), $0) < (story.weight(of: callouts[$0]), $1) }
+    .sorted { (weight(callouts[$1]), $0) < (weight(callouts[$0]), $1) }
     let takeovers =
       story.caption.isAboutIncidents || !story.facts.membershipChanges.isEmpty ? story.facts.leaderships.count - 1 : 0
     // Who annotates a run reads it closely.

@@ -330,14 +330,15 @@ struct Overview {
     return ways.max { $0.1.nodes.count < $1.1.nodes.count }
   }
 
-  /// Upside down an order is as good: the first leader stands above the second, as they are told; and the only one above the wall of the only
-  /// cut, so that what it loses there does not run among the arrows of its clients.
+  /// Upside down an order is as good: the first leader stands above the second, as they are told; but one that outlasts the only cut above
+  /// its wall, so that what it loses there does not run among the arrows of its clients.
   private func untangled(_ lanes: [NodeID], for arrows: [Arrow]) -> [NodeID] {
     let order = LaneOrder.evenlyUntangled(lanes, for: arrows, in: story)
-    let places = story.facts.leaderships.compactMap { order.firstIndex(of: $0.node) }
+    let leads = story.facts.leaderships.drop { lead in story.cutOfLoneLeader.map { lead.stretch.to <= $0.stretch.from } == true }
+    let places = leads.compactMap { order.firstIndex(of: $0.node) }
     guard let first = places.first else { return order }
     let beyond = order.firstIndex { story.cutOfLoneLeader?.separates(order[first], from: $0) == true }
-    guard let second = places.first(where: { $0 != first }) ?? beyond else { return order }
+    guard let second = beyond ?? places.first(where: { $0 != first }) else { return order }
     return first < second ? order : order.reversed()
   }
 

@@ -66,7 +66,7 @@ struct PlainStrip {
     var crowds = spared == nil ? spareCrowds(allToAll) : []
     if spared == nil, overview.story.mayRearrange, zoomed == nil || !overview.story.facts.hasRoles { spareBrooms() }
     let idle = busiest.map { foldBystanders(beside: $0) } ?? []
-    crowds += spared == nil ? foldFollowers() + foldPeers(beside: busiest) : []
+    crowds += spared == nil ? foldFollowers() + foldPeers(beside: busiest) + foldJudges() : []
     // Key messages may end before others do.
     let last = self.overview.time.windows.last?.to ?? whole.to
     let isCut = plain.story.to < whole.to || (spared != nil || torn != nil) && last < whole.to
@@ -199,6 +199,21 @@ struct PlainStrip {
     guard lanes.count + 3 <= order.count, let (fewer, row) = overview.narrowedKeepingOrder(to: lanes) else { return [] }
     if let window, let zoom = enlargement(of: window, spreading: row) { zooms = [zoom] }
     return take(row, in: fewer)
+  }
+
+  /// Where ribbons follow one suspect, gives one row to two nodes or more that suspect it too, but have no remark and no lane in the enlargement;
+  /// returns their messages.
+  private mutating func foldJudges() -> [Arrow] {
+    let story = overview.story
+    guard let zoom = zooms.first, story.suspectOfRibbons != nil, story.mayRearrange, bystanders == nil else { return [] }
+    let needed = zoom.frame.order + overview.callouts.compactMap(\.node) + lines.filter { !$0.isLost }.map(\.source)
+    let lanes = overview.order.filter { node in needed.contains(node) || !story.stages.contains { $0.node == node } }
+    guard lanes.count + 2 <= overview.order.count, let (fewer, row) = overview.narrowedKeepingOrder(to: lanes) else {
+      return []
+    }
+    let gone = lines.filter { !lanes.joins($0) }
+    lines.removeAll(where: gone.contains)
+    return gone + take(row, in: fewer)
   }
 
   /// Where the cut is over by then, the node that it has kept at the edge gets half of all others on its far side, out of `row`; nil where that hardly shortens its lines.

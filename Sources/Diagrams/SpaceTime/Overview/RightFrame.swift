@@ -56,7 +56,7 @@ struct RightFrame {
     // In a gist, and at the edge of any plot, a tear for so short a pause would disturb more than the pause.
     let breaths = zip(anchors, anchors.dropFirst()).filter { one, next in
       story.showsKeyMessages
-        ? next - one < story.typicalLatency * 2 : (one == from || next == to) && next - one <= story.typicalLatency
+        ? next - one < story.longestBreath : (one == from || next == to) && next - one <= story.typicalLatency
     }
     let plan = TimeMap.Plan(
       from: from, to: to, anchors: anchors,

@@ -44,6 +44,12 @@ struct Bystanders {
     if story.showsOutcomes, ends.count == nodes.count, Set(ends.map(\.value)).count == 1 {
       return "they \(dialect.words[.decide].many) \(story.text(ends[0].value, limit: 16)) too"
     }
+    if let suspect = story.suspectOfRibbons {
+      let shared = story.stages.map(\.words[0]).first { word in
+        nodes.allSatisfy { node in story.stages.contains { $0.node == node && $0.words[0] == word && $0.from < story.to } }
+      }
+      if let shared { return "each \(Stage.wording(shared, about: story.name(of: suspect, within: 16))) too" }
+    }
     if !story.facts.hasRoles {
       let reached = Set(story.timeline.events.lazy.filter { $0.kind == .receive }.map(\.node))
       guard reached.isDisjoint(with: nodes) else { return "what they receive is not drawn" }
@@ -180,10 +186,13 @@ extension DrawnRun {
   /// The same without the nodes, but for a single one among five, that neither send nor are sent anything, and on whose lanes nothing would stand. Each side of a
   /// cut keeps a lane, and so does who has a remark.
   var withoutIdleNodes: DrawnRun {
-    guard (5...12).contains(nodes.count), !arrows.isEmpty else { return self }
-    var idle = Set(nodes).subtracting(caption.callouts.compactMap(\.node))
     // Four lanes are not reordered.
-    let least = nodes.count == 5 ? 2 : 1
+    withoutIdleNodes(ifAtLeast: nodes.count == 5 ? 2 : 1)
+  }
+
+  func withoutIdleNodes(ifAtLeast least: Int) -> DrawnRun {
+    guard (5...12).contains(nodes.count), !arrows.isEmpty, idleNodes.isEmpty else { return self }
+    var idle = Set(nodes).subtracting(caption.callouts.compactMap(\.node))
     for message in timeline.messages {
       idle.subtract([message.source, message.target])
       if idle.count < least { return self }

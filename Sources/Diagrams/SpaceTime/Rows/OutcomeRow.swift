@@ -7,7 +7,7 @@ import Timelines
 /// The row above the lanes of a run with one cut that sums up their ribbons: whether anything is decided, which write is the last that is
 /// acknowledged, or what is made of a suspect.
 struct OutcomeRow {
-  private enum Look { case open, doubtful, good, plain, broken }
+  private enum Look { case open, doubtful, good, plain, verdict, broken }
 
   private struct Block {
     let from: Instant
@@ -49,10 +49,15 @@ struct OutcomeRow {
       let both = "\(value) and \(story.text(other.value, limit: 16))"
       return Block(from: other.at, words: ["both \(both)", both, "both"], look: .broken)
     }
+    // In the ballot that decides it, that is a matter of one message.
+    let chosen = (story.dialect.capabilities.has(.decree) ? story.facts.chosen : nil).flatMap { chosen in
+      chosen.term < first.term && chosen.value == first.value && chosen.at < first.at
+        ? Block(from: chosen.at, words: ["\(value) is chosen, and nobody knows it", "chosen"], look: .doubtful) : nil
+    }
     return [
-      Block(from: max(asked, story.from), words: ["nobody has \(verb)", "not \(verb)", "open"], look: .open),
-      Block(from: first.at, words: ["\(value) is \(verb)", value], look: story.isAbort(first) ? .plain : .good),
-    ] + [other].compactMap(\.self)
+      Block(from: max(asked, story.from), words: ["nobody has \(verb)", "not \(verb)", "open"], look: .open), chosen,
+      Block(from: first.at, words: ["\(value) is \(verb)", value], look: story.isAbort(first) ? .plain : .good), other,
+    ].compactMap(\.self)
   }
 
   /// The gravest that any node has of a suspect which runs all the time.
@@ -66,7 +71,7 @@ struct OutcomeRow {
       let held = stages.filter { $0.from <= instant && instant < $0.to }
       let block =
         if let verdict = held.first(where: { $0.look == .ruling }) {
-          Block(from: instant, words: words(verdict, by: "somebody") + ["mistaken", "wrong"], look: .broken)
+          Block(from: instant, words: words(verdict, by: "somebody") + ["mistaken", "wrong"], look: .verdict)
         } else if let doubt = held.first {
           Block(from: instant, words: words(doubt, by: "somebody"), look: .doubtful)
         } else {
@@ -89,13 +94,14 @@ struct OutcomeRow {
         case .doubtful: theme.askFill
         case .good: theme.yesFill
         case .plain: theme.abortFill
+        case .verdict: theme.append
         case .broken: theme.failFill
         }
-      canvas.fill(.roundedRect(rect, radius: 2), fill, Tag(.panel, style: "outcome"), in: .band)
+      canvas.fill(.roundedRect(rect, radius: 2), fill, Tag(block.look == .verdict ? .strip : .panel, style: "outcome"), in: .band)
       let words = block.words.first { canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= rect.width - 6 }
       guard let words else { continue }
       canvas.text(
-        words, size: Metrics.labelSize, weight: .semibold, color: block.look == .broken ? theme.fail : theme.ink,
+        words, size: Metrics.labelSize, weight: .semibold, color: block.look == .broken ? theme.fail : block.look == .verdict ? theme.onSolid : theme.ink,
         at: Point(rect.center.x, rect.center.y + 4), anchor: .middle, Tag(.roleWord, style: "outcome"))
     }
     return y + Metrics.stripHeight + LeaderStrip.air

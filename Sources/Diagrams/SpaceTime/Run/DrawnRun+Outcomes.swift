@@ -14,7 +14,7 @@ extension DrawnRun {
     guard facts.diskFaults.isEmpty, facts.liars.isEmpty, !facts.hasRoles,
       let ribbons = showsHoldings ? freshness : endsOfTransaction
     else { return nil }
-    var story = self
+    var story = withoutIdleNodes(ifAtLeast: 1)
     story.stages = stages.filter { $0.look != .done && (!showsHoldings || $0.look == .trying) } + ribbons
     (story.showsOutcomes, story.showsGist, story.allowsGist) = (true, false, false)
     return story
@@ -60,13 +60,16 @@ extension DrawnRun {
     return story
   }
 
+  /// The pause between key messages that is not torn. In a ``CutStrip`` the wait for answers is none: a tear would take as much room.
+  var longestBreath: Elapsed { typicalLatency * (showsOutcomes && !showsGist ? 5 : 2) }
+
   /// In the order of their answers.
   var acknowledgedWrites: [(request: ClientRequest, at: Instant)] {
     facts.requests.filter { $0.succeeded && !facts.isRead($0) }.compactMap { write in write.answered.map { (write, $0.at) } }
       .sorted { $0.at < $1.at }
   }
 
-  /// Of each replica from its first copy on: whether it has the last write that is acknowledged, or a later one. Nil unless a few requests read
+  /// Of each replica from its first copy on: whether it has the last write that is acknowledged or a later one, and whether one that is refused. Nil unless a few requests read
   /// and write one key, each write with a value of its own.
   private var freshness: [Stage]? {
     let writes = facts.requests.filter { !facts.isRead($0) }
@@ -78,7 +81,7 @@ extension DrawnRun {
     return nodes.flatMap { node -> [Stage] in
       let own = copies.filter { $0.event.node == node }
       let first = own.first?.event.time ?? .never
-      let turns = Set(own.map(\.event.time) + acknowledged.map(\.at).filter { $0 > first }).sorted()
+      let turns = Set(own.map(\.event.time) + writes.compactMap(\.answered?.at).filter { $0 > first }).sorted()
       return zip(turns, turns.dropFirst() + [to]).reduce(into: []) { stages, span in
         let copy = own.last { $0.event.time <= span.0 }?.index
         let values = copy.map { timeline.siblings(ofEvent: $0) ?? [timeline.value(ofEvent: $0)].compactMap(\.self) } ?? []
@@ -86,9 +89,10 @@ extension DrawnRun {
         let lacked = acknowledged.last { write, at in
           at <= span.0 && !held.contains { $0.at >= write.at }
         }
-        let stage =
-          lacked.map { Stage(of: node, from: span.0, to: span.1, .plain, ["lacks \(text($0.request.text, limit: 16))"]) }
-          ?? Stage(of: node, from: span.0, to: span.1, .probing, ["up to date"])
+        let refused = held.last { $0.isRefused && $0.answered?.at ?? .never <= span.0 }.map { text($0.text, limit: 16) }
+        let words =
+          lacked.map { ["lacks \(text($0.request.text, limit: 16))"] } ?? refused.map { ["has the refused \($0)", "refused"] }
+        let stage = Stage(of: node, from: span.0, to: span.1, words == nil ? .probing : .plain, words ?? ["up to date"])
         if stages.last?.words == stage.words { stages[stages.count - 1].to = stage.to } else { stages.append(stage) }
       }
     }

@@ -1,0 +1,178 @@
+import Diagrams
+import Facts
+import Scenes
+import Telling
+import Testing
+import Timelines
+
+/// Beside one cut, what each node is left with is a ribbon, and a row above the lanes sums those up.
+struct OutcomeTests: SpaceTimeCases {
+  private static let commits = ["two-phase-commit", "three-phase-commit", "paxos-commit"]
+
+  /// The cut strikes one node or two in any phase of the transaction.
+  private func commit(of system: String, seed: UInt64) throws -> Timeline {
+    let nodes = 5 + Int(seed % 5)
+    let side = [[1], [nodes], [nodes - 2], [2, 3]][Int(seed % 4)].map { "etcd-\($0)" }.joined(separator: ", ")
+    let events = [
+      "at: 10ms, propose: transfer, to: etcd-1", "at: \(14 + seed * 7 % 36)ms, partition: [[\(side)], [others]]",
+      "at: 400ms, heal: all",
+    ]
+    return try ownRun(of: system, seed: seed, seconds: 1, events)
+  }
+
+  /// A write, another one during the cut, and a read after it.
+  private func store(seed: UInt64) throws -> Timeline {
+    func node(_ number: UInt64) -> String { "etcd-\(1 + number % 5)" }
+    let events = [
+      "at: 10ms, propose: x=1, to: \(node(seed / 2))", "at: 100ms, partition: [[\(node(seed))], [others]]",
+      "at: 160ms, propose: x=2, to: \(node(seed / 3))", "at: 380ms, heal: all",
+      "at: 450ms, propose: get x, to: \(node(seed / 5))",
+    ]
+    return try ownRun(of: "quorum-store", seed: seed, seconds: 1, events)
+  }
+
+  private func row(in scene: Scene) -> [String] { words(in: scene) { $0.style == "outcome" } }
+
+  private func ribbons(in scene: Scene) -> [(node: String, words: String)] {
+    texts(in: scene) { $0.kind == .roleWord && $0.style == "stage" }.map { ($0.tag.node ?? "", $0.text.string) }
+  }
+
+  private func hasEnlargement(_ scene: Scene) -> Bool { scene.items.contains { $0.tag.style == "funnel" } }
+
+  @Test(arguments: commits)
+  func `a transaction has an overview in which a ribbon says how each node has ended it`(system: String) throws {
+    var (strips, shown) = (0, 0)
+    for seed in 0..<12 as Range<UInt64> {
+      let run = try commit(of: system, seed: seed)
+      let (scene, facts) = (try scene(run), RunFacts(of: run, in: library))
+      expectTruth(of: scene, "seed \(seed)")
+      guard !runsDown(scene) else { continue }
+      let ends = ribbons(in: overview(of: scene)).filter { $0.words.contains(/^(decided )?(commit|abort)/) }
+      for end in ends {
+        let decision = try #require(facts.decided.first { run.name($0.node) == end.node })
+        #expect(end.words.contains(run.text(decision.value)), "seed \(seed)")
+        let hasSent = run.events.contains { $0.kind == .send && $0.node == decision.node && $0.time < decision.at }
+        #expect(!end.words.contains("not voted") || !hasSent, "seed \(seed)")
+      }
+      strips += 1
+      shown += hasEnlargement(scene) && ends.count > 1 ? 1 : 0
+    }
+    #expect(strips >= 6)
+    #expect(shown >= strips - 1)
+  }
+
+  @Test func `the row says that both are decided just where agreement is broken`() throws {
+    var broken = 0
+    for seed in 0..<16 as Range<UInt64> {
+      let run = try commit(of: "three-phase-commit", seed: seed)
+      let (scene, isBroken) = (try scene(run), RunFacts(of: run, in: library).decisions.count == 2)
+      guard !runsDown(scene) else { continue }
+      #expect(row(in: scene).contains { $0.contains(/both|and/) } == isBroken, "seed \(seed)")
+      broken += isBroken ? 1 : 0
+    }
+    #expect(broken > 0)
+  }
+
+  @Test func `a replica is said to lack a write just where it has not got it when the read begins`() throws {
+    var lacking = 0
+    for seed in 0..<30 as Range<UInt64> {
+      let run = try store(seed: seed)
+      let (scene, requests) = (try scene(run), RunFacts(of: run, in: library).requests)
+      expectTruth(of: scene, "seed \(seed)")
+      guard !runsDown(scene) else { continue }
+      let copies = run.events.filter { $0.kind == .learn && $0.time < requests[2].at }
+      let behind = Set(copies.map(\.node)).subtracting(copies.filter { $0.time >= requests[1].at }.map(\.node))
+      let said = Set(ribbons(in: scene).filter { $0.words == "lacks x=2" }.map(\.node))
+      #expect(said == (requests[1].succeeded ? Set(behind.map(run.name)) : []), "seed \(seed)")
+      lacking += said.count
+    }
+    #expect(lacking >= 5)
+  }
+
+  @Test func `the headline of a store says what the cut does to a write, and counts no requests`() throws {
+    var kinds: Set<String> = []
+    for seed in 0..<30 as Range<UInt64> {
+      let facts = RunFacts(of: try store(seed: seed), in: library)
+      let headline = Caption(of: facts).headline
+      #expect(!headline.contains("no stale read"), "seed \(seed)")
+      #expect(headline.contains("refuses x=2") == !facts.requests[1].succeeded, "seed \(seed)")
+      #expect(!headline.contains("stops no message") || facts.cuts[0].lost == 0, "seed \(seed)")
+      kinds.formUnion(["refuses", "keeps x=2 from", "stops no message"].filter(headline.contains))
+    }
+    #expect(kinds.count == 3)
+  }
+
+  @Test func `the loss for which an acceptor has to take over is told, and is a line`() throws {
+    var told = 0
+    for seed in 0..<12 as Range<UInt64> {
+      let run = try commit(of: "paxos-commit", seed: seed)
+      let scene = try scene(run)
+      guard text(.callout, in: scene).contains("dies at the cut"), let drop = run.events.first(where: { $0.kind == .drop })
+      else { continue }
+      told += 1
+      #expect(drawn(in: scene).contains(Int(drop.message.index)), "seed \(seed)")
+    }
+    #expect(told >= 4)
+  }
+
+  @Test func `a node of Paxos that a cut leaves undecided has no ribbon, and others have`() throws {
+    let events = [
+      "at: 10ms, propose: x, to: etcd-1", "at: 20ms, partition: [[etcd-2], [others]]",
+      "at: 150ms, propose: y, to: etcd-3", "at: 300ms, heal: all",
+    ]
+    for seed in 0..<5 as Range<UInt64> {
+      let scene = try scene(ownRun(of: "paxos", seed: seed, seconds: 1, events)) { $0.orientation = .right }
+      let deciders = Set(ribbons(in: scene).filter { $0.words == "decided x" }.map(\.node))
+      #expect(deciders.contains("etcd-1") && !deciders.contains("etcd-2"), "seed \(seed)")
+      #expect(row(in: scene).contains("x is decided"), "seed \(seed)")
+      expectTruth(of: scene, "seed \(seed)")
+    }
+  }
+
+  @Test func `the row of SWIM goes from suspicion to verdict, above fewer lanes than nine`() throws {
+    let events = ["at: 200ms, partition: [[etcd-4], [others]]", "at: 1100ms, heal: all"]
+    var folded = 0
+    for seed in 0..<4 as Range<UInt64> {
+      let scene = try scene(ownRun(of: "swim", seed: seed, nodes: 9, seconds: 2, events))
+      #expect(row(in: scene).contains { $0.hasPrefix("somebody suspects") }, "seed \(seed)")
+      #expect(row(in: scene).contains { $0.contains(/holds .* dead|mistaken/) }, "seed \(seed)")
+      folded += texts(in: overview(of: scene)) { $0.kind == .laneName }.count < 9 ? 1 : 0
+      expectTruth(of: scene, "seed \(seed)")
+    }
+    #expect(folded >= 2)
+  }
+
+  @Test func `a pale line does not run through the corner of a ribbon that begins as it leaves`() throws {
+    let text = """
+      protocol: swim
+      nodes: [A, B, C, D, E, F, G, H]
+      duration: 2s
+      events: [{at: 274ms, crash: F}, {at: 314ms, pause: B}, {at: 435ms, resume: B}, {at: 918ms, restart: F}]
+      """
+    let scene = try scene(run(written: text, seed: 9564)) {
+      ($0.from, $0.to) = (.zero + .milliseconds(312), .zero + .milliseconds(1496))
+    }
+    #expect(scene.lint().results.first { $0.check.id == "L6" }?.hasFailed == false)
+  }
+
+  @Test func `two refusals stand for all that a returning node gets, and the leader stands above the wall`() throws {
+    let events = [
+      "at: 600ms, partition: [[etcd-2], [others]]", "at: 900ms, propose: x=1, to: leader", "at: 1300ms, heal: all",
+    ]
+    var refused = 0
+    for seed in 0..<20 as Range<UInt64> {
+      let run = try ownRun(seed: seed, nodes: 8, seconds: 2, events)
+      let scene = try scene(run)
+      guard scene.title.hasPrefix("etcd-2 comes back"), let leader = RunFacts(of: run, in: library).leaderships.first
+      else { continue }
+      let names = texts(in: overview(of: scene)) { $0.kind == .laneName }.map(\.text)
+      func place(_ name: String) -> Double? { names.first { $0.string == name }?.position.y }
+      #expect(try #require(place(run.name(leader.node))) < #require(place("etcd-2")), "seed \(seed)")
+      guard text(.callout, in: scene).contains("Seven nodes refuse") else { continue }
+      refused += 1
+      let refusals = drawn(in: scene).map { run.messages[$0] }.filter { $0.messageClass == .no && $0.target == NodeID(1) }
+      #expect(refusals.count <= 2, "seed \(seed)")
+    }
+    #expect(refused >= 3)
+  }
+}
