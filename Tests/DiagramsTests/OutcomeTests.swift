@@ -89,6 +89,63 @@ struct OutcomeTests: SpaceTimeCases {
     #expect(lacking >= 5)
   }
 
+  @Test func `a replica that has a later write lacks an earlier one of the other side`() throws {
+    let text = """
+      protocol: quorum-store
+      nodes: [A, B, C, D, E]
+      duration: 700ms
+      settings: {copies: 5, writes: 1}
+      events:
+        - {at: 100ms, partition: [[A, B], [others]]}
+        - {at: 150ms, propose: x=2, to: A}
+        - {at: 200ms, propose: x=3, to: E}
+        - {at: 380ms, heal: all}
+        - {at: 450ms, propose: get x, to: C}
+      """
+    let scene = try scene(run(written: text)) { $0.orientation = .right }
+    let lacking = Set(ribbons(in: scene).filter { $0.words.hasPrefix("lacks") }.map { "\($0.node) \($0.words)" })
+    #expect(lacking.isSuperset(of: ["A lacks x=3", "E lacks x=2"]))
+  }
+
+  @Test func `a node that votes no is not said to have not voted`() throws {
+    let text = """
+      protocol: two-phase-commit
+      nodes: [A, B, C, D, E, F]
+      duration: 1s
+      settings: {unwilling: [C]}
+      events: [{at: 10ms, propose: transfer, to: A}, {at: 30ms, partition: [[B], [others]]}, {at: 400ms, heal: all}]
+      """
+    for seed in 0..<5 as Range<UInt64> {
+      let own = ribbons(in: try scene(run(written: text, seed: seed)) { $0.orientation = .right }).filter {
+        $0.node == "C"
+      }
+      #expect(!own.isEmpty && !own.contains { $0.words.contains("voted") }, "seed \(seed)")
+    }
+  }
+
+  @Test(arguments: ["at: 160ms, propose: get y, to: etcd-1", "at: 120ms, propose: x=2, to: etcd-1"])
+  func `no cut is said to keep a write from a replica beside another key, or the same value`(other: String) throws {
+    for seed in 2...5 as ClosedRange<UInt64> {
+      let events = [
+        other, "at: 150ms, partition: [[etcd-\(seed)], [others]]", "at: 160ms, propose: x=2, to: etcd-1",
+        "at: 380ms, heal: all", "at: 450ms, propose: get x, to: etcd-1",
+      ]
+      let run = try ownRun(of: "quorum-store", seed: seed, nodes: 5, seconds: 1, events)
+      #expect(!Caption(of: RunFacts(of: run, in: library)).headline.contains("keeps"), "seed \(seed)")
+    }
+  }
+
+  @Test func `who decides on the word of an acceptor that has taken over is seen to get it`() throws {
+    let events = ["at: 10ms, propose: transfer, to: etcd-1", "at: 32ms, crash: etcd-7", "at: 440ms, restart: etcd-7"]
+    for seed in 0..<4 as Range<UInt64> {
+      let run = try ownRun(of: "paxos-commit", seed: seed, nodes: 9, seconds: 1, events)
+      let decision = try #require(RunFacts(of: run, in: library).decided.first { $0.node == NodeID(0) })
+      let word = try #require(
+        run.events.first { $0.kind == .receive && $0.node == decision.node && $0.time == decision.at })
+      #expect(drawn(in: try scene(run)).contains(Int(word.message.index)), "seed \(seed)")
+    }
+  }
+
   @Test func `the headline of a store says what the cut does to a write, and counts no requests`() throws {
     var kinds: Set<String> = []
     for seed in 0..<30 as Range<UInt64> {
@@ -107,7 +164,8 @@ struct OutcomeTests: SpaceTimeCases {
     for seed in 0..<12 as Range<UInt64> {
       let run = try commit(of: "paxos-commit", seed: seed)
       let scene = try scene(run)
-      guard text(.callout, in: scene).contains("dies at the cut"), let drop = run.events.first(where: { $0.kind == .drop })
+      guard text(.callout, in: scene).contains("dies at the cut"),
+        let drop = run.events.first(where: { $0.kind == .drop })
       else { continue }
       told += 1
       #expect(drawn(in: scene).contains(Int(drop.message.index)), "seed \(seed)")
@@ -170,7 +228,9 @@ struct OutcomeTests: SpaceTimeCases {
       #expect(try #require(place(run.name(leader.node))) < #require(place("etcd-2")), "seed \(seed)")
       guard text(.callout, in: scene).contains("Seven nodes refuse") else { continue }
       refused += 1
-      let refusals = drawn(in: scene).map { run.messages[$0] }.filter { $0.messageClass == .no && $0.target == NodeID(1) }
+      let refusals = drawn(in: scene).map { run.messages[$0] }.filter {
+        $0.messageClass == .no && $0.target == NodeID(1)
+      }
       #expect(refusals.count <= 2, "seed \(seed)")
     }
     #expect(refused >= 3)

@@ -71,6 +71,13 @@ extension RunFacts {
       && (transaction != nil || decided.allSatisfy { ends.contains(text($0.value)) })
   }
 
+  /// Its writes, where all requests read or write one key, and each write has a value of its own; else nil. O(requests).
+  package var distinctWritesOfOneKey: [ClientRequest]? {
+    let writes = requests.filter { !isRead($0) }
+    let areDistinct = Set(requests.map(\.key)).count == 1 && Set(writes.compactMap(\.value)).count == writes.count
+    return areDistinct && writes.allSatisfy { $0.function.map(text) == "write" } ? writes : nil
+  }
+
   /// Whether nodes of the run may convict others, so that "nobody" says something of it.
   package var tellsOfAccusations: Bool { dialect.capabilities.has(.accusation) }
 

@@ -63,4 +63,4 @@ principles:
   decision: A commit takes a yes from everyone; a refusal or a missing vote means abort.
   blocking: "For all they know, it may have decided either way: two-phase commit blocks."
   sendings:
-    inquiry: A node that still waits itself gives no answer; one that has not voted yet aborts.
+    inquiry: A node that still waits cannot tell, and gives no answer; one that has not voted aborts.

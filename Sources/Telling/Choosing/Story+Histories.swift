@@ -34,25 +34,24 @@ extension Story {
     return CutSparesRequests(cut: cut, done: served.done)
   }
 
-  /// Where the only fault is a cut, the last write is asked for during that, and the last request reads its key afterwards: that the write is
+  /// Of one key, where the only fault is a cut, the last write is asked for during that, and the last request reads afterwards: that the write is
   /// refused, and nothing else is; or that the read finds it although a replica has missed it.
   private func writeAtCut() -> (any Headline)? {
     guard let cut = onlyTrouble?.cut, let read = facts.requests.last, words.isRead(read), read.succeeded,
-      let write = facts.requests.last(where: { !words.isRead($0) }), words.isWrite(write), write.key == read.key,
-      write.attempts.count == 1, let answer = write.answered, answer.at < read.at, cut.stretch.holds(at: write.at),
-      facts.requests.allSatisfy({ $0.succeeded || $0 == write })
+      let writes = facts.distinctWritesOfOneKey, let write = writes.last, write.attempts.count == 1,
+      let answer = write.answered, answer.at < read.at, cut.stretch.holds(at: write.at),
+      facts.requests.allSatisfy({ $0 == write || $0.succeeded && $0.at != write.at }),
+      let found = writes.first(where: { $0.value.map(words.text) == words.text(read.answer) })
     else { return nil }
-    let isFound = write.value.map(words.text) == words.text(read.answer)
-    if write.isRefused {
-      let isEarlier = facts.requests.contains { $0.succeeded && words.isWrite($0) && $0.value.map(words.text) == words.text(read.answer) }
-      return isEarlier && !isFound ? RefusesWrite(write: write, refusal: answer, read: read) : nil
+    if write.isRefused { return found == write ? nil : RefusesWrite(write: write, refusal: answer, read: read) }
+    let sent = facts.events(from: write.at, to: write.at).filter {
+      $0.kind == .send && $0.node == answer.node && facts.message($0.message).messageClass == .append
     }
-    let sent = facts.events(from: write.at, to: write.at).filter { $0.kind == .send && $0.node == answer.node }
     let learners = facts.events(from: write.at, to: read.at).filter { $0.kind == .learn }.map(\.node)
     let loss = facts.firstLosses.first { loss in
       sent.contains { $0.message == loss.message } && !learners.contains(facts.message(loss.message).target)
     }
-    guard write.succeeded, isFound, let loss else { return nil }
+    guard write.succeeded, found == write, let loss else { return nil }
     return ReadsMissedWrite(write: write, message: facts.message(loss.message), loss: loss, read: read)
   }
 

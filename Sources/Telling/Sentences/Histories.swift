@@ -1,4 +1,4 @@
-package import Facts
+import Facts
 import Timelines
 
 /// "A client reads nothing from x, though x=1 was acknowledged before": a read that misses a write which was over when it began.
@@ -207,7 +207,7 @@ struct RequestsServed: Headline {
 extension Wording {
   func isRead(_ request: ClientRequest) -> Bool { request.function.map { text($0) } == "read" }
 
-  package func isWrite(_ request: ClientRequest) -> Bool { request.function.map { text($0) } == "write" }
+  func isWrite(_ request: ClientRequest) -> Bool { request.function.map { text($0) } == "write" }
 
   /// The values in the answer to a read: "1 or 2" has two.
   func siblings(in read: ClientRequest) -> [String] { text(read.answer).split(separator: " or ").map(String.init) }

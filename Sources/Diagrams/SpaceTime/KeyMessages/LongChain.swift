@@ -44,8 +44,11 @@ struct LongChain {
     }
     let timeouts = steps.flatMap(story.timeouts(before:))
     let peers = story.facts.milestones.filter { $0.node == goal.node && $0.at == goal.at }.map(\.peer)
+    // Who has a lane, and decides on the word of that step, is seen to get it.
+    let cast = Set(lines.flatMap { [$0.source, $0.target] } + story.facts.requests.flatMap(\.attempts).map(\.node))
+    let decisions = story.facts.decided.filter { cast.contains($0.node) }.map { NodeStep(node: $0.node, at: $0.at) }
     let sequel = chains.sequel(of: goal).filter {
-      told.contains($0.arrival) || peers.contains($0.target) && $0.fate == .received
+      told.contains($0.arrival) || (peers.contains($0.target) || decisions.contains($0.arrival)) && $0.fate == .received
     }
     // A ribbon would else change for no reason right beside the verdict.
     let verdict = steps.map(\.at).reduce(goal.at, max)

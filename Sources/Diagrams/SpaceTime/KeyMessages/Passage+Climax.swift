@@ -15,7 +15,8 @@ extension Passage {
     let onset = story.arrows.first { $0.fate == .lost(.partition) }?.start ?? harmless ?? story.from
     // A remark on all nodes stands at whichever of them is last.
     let told = story.toldByWeight.filter { $0.at >= onset && $0.node != nil }.compactMap(chains.step)
-    let steps = told.filter { $0.at == story.caption.focus } + told
+    let word = story.facts.decided.map { NodeStep(node: $0.node, at: $0.at) }.filter(story.isWordOfManager)
+    let steps = told.filter { $0.at == story.caption.focus } + word + told
     let tales = steps.map { Tale(of: $0, since: onset, chains) }
     guard var climax = tales.first(where: { $0.isHeard && $0.arrived > 2 }) ?? tales.first(where: \.isHeard) else {
       return nil
@@ -24,7 +25,8 @@ extension Passage {
       let both = climax.joined(with: tale)
       let (before, after) = (climax.extent(story.typicalLatency), both.extent(story.typicalLatency))
       // Of what only dies at the wall the overview says enough, unless a client or all participants wait for it, or the headline tells of it.
-      let isAwaited = story.showsHoldings || story.isWordOfManager(tale.steps[0]) || tale.steps[0].at == story.caption.focus
+      let isAwaited =
+        story.showsHoldings || story.isWordOfManager(tale.steps[0]) || tale.steps[0].at == story.caption.focus
       let hasRoom = before.tears == 0 && before.toScale <= reachOfClimax.part
       let tears = !hasRoom ? 0 : isAwaited ? 2 : tale.isHeard ? 1 : 0
       if after.toScale <= reachOfClimax.whole, after.tears <= before.tears + tears { climax = both }

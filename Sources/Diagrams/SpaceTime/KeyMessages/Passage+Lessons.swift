@@ -107,21 +107,26 @@ extension Passage {
   ///
   /// - Parameter first: the nodes whose refusals count as the first ones.
   static func repeaters(of refusals: [Arrow], preferring first: [NodeID] = []) -> [NodeID] {
-    let ranked = refusals.sorted { (first.contains($0.source) ? 0 : 1, $0.end) < (first.contains($1.source) ? 0 : 1, $1.end) }
+    let ranked = refusals.sorted {
+      (first.contains($0.source) ? 0 : 1, $0.end) < (first.contains($1.source) ? 0 : 1, $1.end)
+    }
     return ranked.dropFirst(2).filter { $0.detail == ranked[0].detail }.map(\.source)
   }
 
   /// Where the only node that asks in it is refused by more than three and gets no vote: with two of those refusals, if possible of nodes that lead.
   func withFewRefusals(in story: DrawnRun) -> Passage {
     let asks = arrows.filter { $0.messageClass == .ask }
-    let refusals = arrows.filter { answer in answer.messageClass == .no && asks.contains { $0.arrival == answer.departure } }
+    let refusals = arrows.filter { answer in
+      answer.messageClass == .no && asks.contains { $0.arrival == answer.departure }
+    }
     guard story.mayRearrange, Set(asks.map(\.departure)).count == 1, refusals.count > 3,
       !arrows.contains(where: { $0.messageClass == .yes || $0.isLostByChance })
     else { return self }
     let others = Self.repeaters(of: refusals, preferring: story.facts.leaderships.map(\.node))
     var passage = self
     passage.arrows.removeAll {
-      asks.contains($0) && others.contains($0.target) && !story.endsLead($0) || refusals.contains($0) && others.contains($0.source)
+      asks.contains($0) && others.contains($0.target) && !story.endsLead($0)
+        || refusals.contains($0) && others.contains($0.source)
     }
     return passage
   }

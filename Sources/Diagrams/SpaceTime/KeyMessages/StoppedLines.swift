@@ -72,7 +72,9 @@ struct StoppedLines {
     return shortest.filter { line in
       guard let place = lanes.firstIndex(of: line.source) else { return false }
       let ahead = lanes.way(of: line) > 0 ? Array(lanes[place...]) : lanes[...place].reversed()
-      let passed = ahead.dropFirst().prefix { lane in !story.facts.cuts.contains { $0.separates(line.source, from: lane) } }
+      let passed = ahead.dropFirst().prefix { lane in
+        !story.facts.cuts.contains { $0.separates(line.source, from: lane) }
+      }
       return story.isToldLost(line) || passed.count <= (line == first ? 2 : line.isAnswer ? 0 : 1)
     }.inOrderOfSending
   }

@@ -24,7 +24,8 @@ struct CutStrip {
 
   /// Nil where more goes wrong than the cut, the run has no outcomes, or no climax.
   init?(of whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
-    guard whole.sparesCrowds || whole.mayRearrange, !whole.keepsEnds, (5...12).contains(whole.timeline.nodes.count), whole.facts.faults.count == 1,
+    guard whole.sparesCrowds || whole.mayRearrange, !whole.keepsEnds, (5...12).contains(whole.timeline.nodes.count),
+      whole.facts.faults.count == 1,
       whole.facts.cuts.first?.isComplete(among: whole.timeline.nodes.count) == true, whole.facts.notes.isEmpty,
       options.nodes.isEmpty, !whole.facts.hasGroups, whole.arrows.count <= SpaceTimeFigure.mostArrows,
       !whole.arrows.contains(where: \.isLostByChance), var story = whole.withOutcomes?.untilSettled,
@@ -33,10 +34,12 @@ struct CutStrip {
     (story.showsChains, story.sparesCrowds, story.mayRearrange) = (true, true, true)
     let plain = Overview(story, options, canvas)
     let alike = Self.surplus(beside: climax, in: plain.explaining(only: climax.arrows))
-    let arranged = Self.arranged(plain.ordered(as: plain.order.filter { !alike.contains($0) }), for: climax)
-    let few = alike.isEmpty ? nil : plain.narrowedKeepingOrder(to: arranged.order)
+    let fewer = Self.arranged(plain.ordered(as: plain.order.filter { !alike.contains($0) }), for: climax)
+    // Between two walls no row can stand.
+    let few = plain.narrowedKeepingOrder(to: fewer.order)
+    let arranged = few == nil && !alike.isEmpty ? Self.arranged(plain, for: climax) : fewer
     let needed = Self.lanes(of: climax.among(arranged.order, in: story), in: arranged)
-    guard plain.time.folds.isEmpty, alike.isEmpty || few != nil,
+    guard plain.time.folds.isEmpty,
       let zoom = arranged.wholeEnlargement(of: climax.among(needed, in: story)),
       zoom.frame.time.scale >= Self.leastEnlargement * plain.time.scale
     else { return nil }
@@ -45,10 +48,11 @@ struct CutStrip {
     overview = told.with(Self.fewest(of: told.callouts, in: story))
   }
 
-  /// The first of many remarks to go are that on the heal, which the wall shows, and the slightest of those before the cut.
+  /// The first of many remarks to go are that on the heal, which the wall shows, and one before the cut that has no principle.
   private static func fewest(of remarks: [Callout], in story: DrawnRun) -> [Callout] {
-    let minor = remarks.filter { $0.at == story.facts.cuts[0].stretch.to && $0.node == nil }
-      + remarks.filter { $0.at < story.facts.cuts[0].stretch.from && !$0.isAuthors }.sorted { $0.weight < $1.weight }.prefix(1)
+    let cut = story.facts.cuts[0].stretch
+    let plain = remarks.filter { $0.principle == nil && !$0.tellsLoss }
+    let minor = plain.filter { $0.at == cut.to && $0.node == nil } + plain.filter { $0.at < cut.from }.prefix(1)
     let dropped = minor.prefix(max(remarks.count - mostRemarks, 0))
     return remarks.filter { !dropped.contains($0) }
   }
@@ -65,7 +69,8 @@ struct CutStrip {
   /// The nodes on one side of the cut that decide after the same stages as another, and have no client, no remark and no part in one; none, or two at least.
   private static func surplus(beside climax: Passage, in overview: Overview) -> Set<NodeID> {
     let story = overview.story
-    let told = overview.callouts.compactMap(\.node) + overview.nodes(namedIn: overview.callouts.filter { $0.node != nil })
+    let told =
+      overview.callouts.compactMap(\.node) + overview.nodes(namedIn: overview.callouts.filter { $0.node != nil })
     let causality = Causality(story)
     let movers = climax.arrows.filter { told.contains($0.target) && causality.changesReceiver($0) }.map(\.source)
     let named = Set(told + movers + story.facts.requests.flatMap(\.attempts).map(\.node))

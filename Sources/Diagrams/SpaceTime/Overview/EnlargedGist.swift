@@ -115,7 +115,8 @@ struct EnlargedGist {
     let above = Set(lines.filter { !ticks.contains($0) }.flatMap { [$0.source, $0.target] })
     // The lanes of the enlargement are found again above it, unless these are many or other incidents need the room.
     let mayFold = lanes > Self.mostLanesRepeated || story.facts.faults.count > 1
-    if let (few, row) = overview.withLanesOfClient ?? (story.showsOutcomes ? overview.withProposers(above: zooms[0]) : nil)
+    if let (few, row) = overview.withLanesOfClient
+      ?? (story.showsOutcomes ? overview.withProposers(above: zooms[0]) : nil)
       ?? (mayFold ? overview.withOneFollower(of: zooms[0].frame.order, beside: above, ofLanes: lanes) : nil)
     {
       (self.overview, bystanders, self.zooms) = (few, row, zooms)

@@ -334,7 +334,9 @@ struct Overview {
   /// its wall, so that what it loses there does not run among the arrows of its clients.
   private func untangled(_ lanes: [NodeID], for arrows: [Arrow]) -> [NodeID] {
     let order = LaneOrder.evenlyUntangled(lanes, for: arrows, in: story)
-    let leads = story.facts.leaderships.drop { lead in story.cutOfLoneLeader.map { lead.stretch.to <= $0.stretch.from } == true }
+    let leads = story.facts.leaderships.drop { lead in
+      story.cutOfLoneLeader.map { lead.stretch.to <= $0.stretch.from } == true
+    }
     let places = leads.compactMap { order.firstIndex(of: $0.node) }
     guard let first = places.first else { return order }
     let beyond = order.firstIndex { story.cutOfLoneLeader?.separates(order[first], from: $0) == true }
@@ -400,7 +402,8 @@ struct Overview {
   /// How the lanes are drawn below rows that begin at `top`.
   func style(ribbon: Double, labels: Panel.Style.Labels, hasBars: Bool, below top: Double) -> Panel.Style {
     Panel.Style(
-      paper: options.theme.paper, ribbon: ribbon, isOverview: true, labels: labels, labelsWithTerm: !hasBars && !story.showsOutcomes,
+      paper: options.theme.paper, ribbon: ribbon, isOverview: true, labels: labels,
+      labelsWithTerm: !hasBars && !story.showsOutcomes,
       hasBars: hasBars, hasClients: clients == nil && tries == nil, tearsFrom: top + annotations.height - 4)
   }
 

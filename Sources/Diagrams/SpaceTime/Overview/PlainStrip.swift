@@ -201,13 +201,18 @@ struct PlainStrip {
     return take(row, in: fewer)
   }
 
-  /// Where ribbons follow one suspect, gives one row to two nodes or more that suspect it too, but have no remark and no lane in the enlargement;
+  /// Where ribbons follow one suspect, gives one row to two nodes or more that are cut from it and suspect it too, but have no remark and no lane in the enlargement;
   /// returns their messages.
   private mutating func foldJudges() -> [Arrow] {
     let story = overview.story
-    guard let zoom = zooms.first, story.suspectOfRibbons != nil, story.mayRearrange, bystanders == nil else { return [] }
+    guard let zoom = zooms.first, let suspect = story.suspectOfRibbons, story.mayRearrange, bystanders == nil else {
+      return []
+    }
     let needed = zoom.frame.order + overview.callouts.compactMap(\.node) + lines.filter { !$0.isLost }.map(\.source)
-    let lanes = overview.order.filter { node in needed.contains(node) || !story.stages.contains { $0.node == node } }
+    let lanes = overview.order.filter { node in
+      needed.contains(node) || !story.stages.contains { $0.node == node }
+        || !story.facts.cuts.contains { $0.separates(node, from: suspect) }
+    }
     guard lanes.count + 2 <= overview.order.count, let (fewer, row) = overview.narrowedKeepingOrder(to: lanes) else {
       return []
     }

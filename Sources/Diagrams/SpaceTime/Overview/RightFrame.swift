@@ -33,7 +33,10 @@ struct RightFrame {
     /// A line to a paused node ends where it arrives, long before it is taken.
     func end(_ arrow: Arrow) -> Instant { story.findsPaused(arrow) ? arrow.landing : arrow.end }
     var drawn = (story.drawnInstants + arrows.flatMap { [$0.start, end($0), $0.end] }).filter { from <= $0 && $0 <= to }
-    if story.showsChains || !story.showsGist { drawn += story.told.map(\.at).filter { from <= $0 && $0 <= to } }
+    if story.showsChains || !story.showsGist {
+      let told = story.told.filter { !story.showsOutcomes || !$0.explainsNone(of: arrows) }
+      drawn += told.map(\.at).filter { from <= $0 && $0 <= to }
+    }
     if story.showsGist {
       // Before a tear there is room for the word in a leader's ribbon, for those on a commit, for the disc of a remark, and round a
       // broken rule.

@@ -130,7 +130,9 @@ extension Panel {
     }
     // Dashed and grey, it would be taken for a refusal.
     if penWeight != .overview, tellsDecision(layout.arrow) {
-      (pen.color, pen.dash) = (theme.ink, pen.dash == Pen.dashOfOther ? [] : pen.dash)
+      // Where nothing at all arrives, no head tells it from a request.
+      let staysDashed = pen.dash != Pen.dashOfOther || arrows.allSatisfy(\.arrow.isLost)
+      (pen.color, pen.dash) = (theme.ink, staysDashed ? pen.dash : [])
     }
     if style.isOfPostMortem, deposing.contains(where: { $0.arrow == layout.arrow }) {
       (pen.width, pen.length) = (2.2, 10)

@@ -188,7 +188,8 @@ extension StateLook {
     }
     for side in hasEdges ? rect.sides(along: way) : [] {
       canvas.stroke(
-        side, self == .plain ? theme.muted : edge(theme), width: hatchesRibbon ? 1.2 : 0.8, tag(hatchesRibbon ? "edge" : "outline"), in: .lane)
+        side, self == .plain ? theme.muted : edge(theme), width: hatchesRibbon ? 1.2 : 0.8,
+        tag(hatchesRibbon ? "edge" : "outline"), in: .lane)
     }
   }
 }

@@ -46,7 +46,9 @@ struct Bystanders {
     }
     if let suspect = story.suspectOfRibbons {
       let shared = story.stages.map(\.words[0]).first { word in
-        nodes.allSatisfy { node in story.stages.contains { $0.node == node && $0.words[0] == word && $0.from < story.to } }
+        nodes.allSatisfy { node in
+          story.stages.contains { $0.node == node && $0.words[0] == word && $0.from < story.to }
+        }
       }
       if let shared { return "each \(Stage.wording(shared, about: story.name(of: suspect, within: 16))) too" }
     }

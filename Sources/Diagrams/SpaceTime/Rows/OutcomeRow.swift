@@ -37,7 +37,8 @@ struct OutcomeRow {
   private static func writes(in story: DrawnRun) -> [Block] {
     story.acknowledgedWrites.enumerated().map { index, write in
       let text = story.text(write.request.text, limit: 16)
-      return Block(from: write.at, words: ["\(text) is acknowledged", text], look: index.isMultiple(of: 2) ? .open : .good)
+      return Block(
+        from: write.at, words: ["\(text) is acknowledged", text], look: index.isMultiple(of: 2) ? .open : .good)
     }
   }
 
@@ -97,11 +98,13 @@ struct OutcomeRow {
         case .verdict: theme.append
         case .broken: theme.failFill
         }
-      canvas.fill(.roundedRect(rect, radius: 2), fill, Tag(block.look == .verdict ? .strip : .panel, style: "outcome"), in: .band)
+      canvas.fill(
+        .roundedRect(rect, radius: 2), fill, Tag(block.look == .verdict ? .strip : .panel, style: "outcome"), in: .band)
       let words = block.words.first { canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= rect.width - 6 }
       guard let words else { continue }
       canvas.text(
-        words, size: Metrics.labelSize, weight: .semibold, color: block.look == .broken ? theme.fail : block.look == .verdict ? theme.onSolid : theme.ink,
+        words, size: Metrics.labelSize, weight: .semibold,
+        color: block.look == .broken ? theme.fail : block.look == .verdict ? theme.onSolid : theme.ink,
         at: Point(rect.center.x, rect.center.y + 4), anchor: .middle, Tag(.roleWord, style: "outcome"))
     }
     return y + Metrics.stripHeight + LeaderStrip.air

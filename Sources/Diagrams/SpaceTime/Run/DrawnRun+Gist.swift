@@ -287,7 +287,8 @@ extension DrawnRun {
 
   /// In the gist of five nodes and more: the cut that is their only fault, where one node leads for all of it.
   var cutOfLoneLeader: Cut? {
-    guard showsGist, mayRearrange, !dialect.capabilities.has(.decree), facts.faults.count == 1, let cut = facts.cuts.first
+    guard showsGist, mayRearrange, !dialect.capabilities.has(.decree), facts.faults.count == 1,
+      let cut = facts.cuts.first
     else { return nil }
     let leads = facts.leaderships.filter { $0.stretch.from < cut.stretch.to && cut.stretch.from < $0.stretch.to }
     return leads.count == 1 && leads[0].stretch.holds(at: cut.stretch.from) && leads[0].stretch.to >= cut.stretch.to

@@ -32,15 +32,20 @@ extension DrawnRun {
     return waits + ends
   }
 
-  /// From each decision on. One that a question brings about, of a node that has not voted, says so.
+  /// From each decision on. One that the question of an impatient node brings about, of a node that has not voted, says so.
   private var ends: [Stage] {
     let causality = Causality(self)
     return facts.decided.map { decision in
       let (value, node) = (text(decision.value, limit: 16), decision.node)
       let words = "\(dialect.words[.decide].done) \(value)"
-      let isAsked = causality.cause(of: NodeStep(node: node, at: decision.at))?.messageClass == .ask
+      // The call for votes comes of a request or a vote, and whoever aborts on that votes no.
+      let isAsked =
+        causality.cause(of: NodeStep(node: node, at: decision.at)).map {
+          $0.messageClass == .ask && causality.cause(of: $0) == nil && $0.start > facts.requests.first?.at ?? .never
+        } ?? false
       let hasVoted = arrows.contains { $0.source == node && $0.start < decision.at }
-      let reason = isAsked && !hasVoted && isAbort(decision) ? ["\(words): it had not voted", "\(value): had not voted"] : []
+      let reason =
+        isAsked && !hasVoted && isAbort(decision) ? ["\(words): it had not voted", "\(value): had not voted"] : []
       return Stage(of: node, from: decision.at, to: to, isAbort(decision) ? .plain : .done, reason + [words, value])
     }
   }
@@ -65,35 +70,49 @@ extension DrawnRun {
 
   /// In the order of their answers.
   var acknowledgedWrites: [(request: ClientRequest, at: Instant)] {
-    facts.requests.filter { $0.succeeded && !facts.isRead($0) }.compactMap { write in write.answered.map { (write, $0.at) } }
-      .sorted { $0.at < $1.at }
+    facts.requests.filter { $0.succeeded && !facts.isRead($0) }.compactMap { write in
+      write.answered.map { (write, $0.at) }
+    }
+    .sorted { $0.at < $1.at }
   }
 
-  /// Of each replica from its first copy on: whether it has the last write that is acknowledged or a later one, and whether one that is refused. Nil unless a few requests read
-  /// and write one key, each write with a value of its own.
+  /// Of each replica from its first copy on: whether it lacks a write that is acknowledged, or has one that is refused. Nil unless a few requests
+  /// read and write one key, each write with a value of its own.
   private var freshness: [Stage]? {
-    let writes = facts.requests.filter { !facts.isRead($0) }
-    guard facts.requests.count <= Self.mostRequests, Set(facts.requests.map(\.key)).count == 1,
-      writes.allSatisfy(Wording(facts).isWrite), Set(writes.compactMap(\.value)).count == writes.count
-    else { return nil }
-    let acknowledged = acknowledgedWrites
-    let copies = localEvents.filter { $0.event.kind == .learn }
+    guard facts.requests.count <= Self.mostRequests, let writes = facts.distinctWritesOfOneKey else { return nil }
+    let (copies, acknowledged) = (copies, acknowledgedWrites)
+    // Which write replaces which is known only where a replica has given one up for the other: a later one may be a sibling.
+    var replaced: [LabelID: Set<LabelID>] = [:]
+    let turns = nodes.flatMap { zip(copies[$0] ?? [], (copies[$0] ?? []).dropFirst()) }.sorted { $0.1.at < $1.1.at }
+    for (old, new) in turns {
+      let gone = old.values.subtracting(new.values).flatMap { [$0] + (replaced[$0] ?? []) }
+      for value in new.values.subtracting(old.values) { replaced[value, default: []].formUnion(gone) }
+    }
+    func words(for values: Set<LabelID>, at instant: Instant) -> String? {
+      let known = values.union(values.flatMap { replaced[$0] ?? [] })
+      let lacked = acknowledged.last { $0.at <= instant && $0.request.value.map(known.contains) == false }
+      let refused = writes.last {
+        $0.isRefused && $0.answered?.at ?? .never <= instant && $0.value.map(values.contains) == true
+      }
+      return lacked.map { "lacks \(text($0.request.text, limit: 16))" }
+        ?? refused.map { "has the refused \(text($0.text, limit: 16))" }
+    }
     return nodes.flatMap { node -> [Stage] in
-      let own = copies.filter { $0.event.node == node }
-      let first = own.first?.event.time ?? .never
-      let turns = Set(own.map(\.event.time) + writes.compactMap(\.answered?.at).filter { $0 > first }).sorted()
-      return zip(turns, turns.dropFirst() + [to]).reduce(into: []) { stages, span in
-        let copy = own.last { $0.event.time <= span.0 }?.index
-        let values = copy.map { timeline.siblings(ofEvent: $0) ?? [timeline.value(ofEvent: $0)].compactMap(\.self) } ?? []
-        let held = writes.filter { $0.value.map(values.contains) == true }
-        let lacked = acknowledged.last { write, at in
-          at <= span.0 && !held.contains { $0.at >= write.at }
-        }
-        let refused = held.last { $0.isRefused && $0.answered?.at ?? .never <= span.0 }.map { text($0.text, limit: 16) }
-        let words =
-          lacked.map { ["lacks \(text($0.request.text, limit: 16))"] } ?? refused.map { ["has the refused \($0)", "refused"] }
-        let stage = Stage(of: node, from: span.0, to: span.1, words == nil ? .probing : .plain, words ?? ["up to date"])
+      guard let own = copies[node] else { return [] }
+      let starts = Set(own.map(\.at) + writes.compactMap(\.answered?.at).filter { $0 > own[0].at }).sorted()
+      return zip(starts, starts.dropFirst() + [to]).reduce(into: []) { stages, span in
+        let flaw = words(for: own.last { $0.at <= span.0 }?.values ?? [], at: span.0)
+        let stage = Stage(of: node, from: span.0, to: span.1, flaw == nil ? .probing : .plain, [flaw ?? "up to date"])
         if stages.last?.words == stage.words { stages[stages.count - 1].to = stage.to } else { stages.append(stage) }
+      }
+    }
+  }
+
+  /// By replica, in order: the values that it holds side by side from an instant on.
+  private var copies: [NodeID: [(at: Instant, values: Set<LabelID>)]] {
+    Dictionary(grouping: localEvents.filter { $0.event.kind == .learn }, by: \.event.node).mapValues { learnings in
+      learnings.map { index, event in
+        (event.time, Set(timeline.siblings(ofEvent: index) ?? [timeline.value(ofEvent: index)].compactMap(\.self)))
       }
     }
   }
