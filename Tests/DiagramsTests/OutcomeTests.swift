@@ -213,6 +213,27 @@ struct OutcomeTests: SpaceTimeCases {
     #expect(scene.lint().results.first { $0.check.id == "L6" }?.hasFailed == false)
   }
 
+  @Test(arguments: ["raft", "multi-paxos"])
+  func `an election that fails after a deposition, and has no remark, gives way to the victory`(system: String) throws {
+    let events = ["at: 600ms, partition: [[etcd-2], [others]]", "at: 1300ms, heal: all"]
+    var (failures, enlarged) = (0, 0)
+    for seed in 0..<40 as Range<UInt64> {
+      let run = try ownRun(of: system, seed: seed, nodes: 8, seconds: 2, events)
+      let facts = RunFacts(of: run, in: library)
+      guard facts.leaderships.count == 2, case (let old, let new) = (facts.leaderships[0], facts.leaderships[1]),
+        facts.elections.contains(where: {
+          $0.start > old.stretch.to && $0.term < new.term && $0.candidates != [NodeID(1)]
+        })
+      else { continue }
+      let scene = try scene(run)
+      failures += 1
+      enlarged += isEnlarged(new.node, at: new.stretch.from, of: run, in: scene) ? 1 : 0
+      expectTruth(of: scene, "seed \(seed)")
+    }
+    #expect(failures >= 3)
+    #expect(enlarged * 2 > failures)
+  }
+
   @Test func `two refusals stand for all that a returning node gets, and the leader stands above the wall`() throws {
     let events = [
       "at: 600ms, partition: [[etcd-2], [others]]", "at: 900ms, propose: x=1, to: leader", "at: 1300ms, heal: all",

@@ -113,22 +113,41 @@ extension Passage {
     return ranked.dropFirst(2).filter { $0.detail == ranked[0].detail }.map(\.source)
   }
 
-  /// Where the only node that asks in it is refused by more than three and gets no vote: with two of those refusals, if possible of nodes that lead.
+  /// Of a request that more than three nodes refuse and none grants: with two of those refusals, if possible of nodes that lead. Where nobody
+  /// else asks, the others need no lanes, and the request goes to these two alone.
   func withFewRefusals(in story: DrawnRun) -> Passage {
-    let asks = arrows.filter { $0.messageClass == .ask }
-    let refusals = arrows.filter { answer in
-      answer.messageClass == .no && asks.contains { $0.arrival == answer.departure }
-    }
-    guard story.mayRearrange, Set(asks.map(\.departure)).count == 1, refusals.count > 3,
-      !arrows.contains(where: { $0.messageClass == .yes || $0.isLostByChance })
-    else { return self }
-    let others = Self.repeaters(of: refusals, preferring: story.facts.leaderships.map(\.node))
+    guard story.mayRearrange, !arrows.contains(where: \.isLostByChance) else { return self }
+    let rounds = Dictionary(grouping: arrows.filter { $0.messageClass == .ask }, by: \.departure).values
     var passage = self
-    passage.arrows.removeAll {
-      asks.contains($0) && others.contains($0.target) && !story.endsLead($0)
-        || refusals.contains($0) && others.contains($0.source)
+    for asks in rounds {
+      let answers = arrows.filter { answer in answer.isAnswer && asks.contains { $0.arrival == answer.departure } }
+      guard answers.count > 3, answers.allSatisfy({ $0.messageClass == .no }) else { continue }
+      let others = Self.repeaters(of: answers, preferring: story.facts.leaderships.map(\.node))
+      passage.arrows.removeAll {
+        answers.contains($0) && others.contains($0.source)
+          || rounds.count == 1 && asks.contains($0) && others.contains($0.target) && !story.endsLead($0)
+      }
     }
     return passage
+  }
+
+  /// Where it goes on from a deposition to an election that fails and has no remark: the deposition alone, and the votes of the next victory.
+  func depositionAndVictory(of gist: Gist, in overview: Overview) -> (Passage, Passage)? {
+    let story = overview.story
+    guard story.mayRearrange, story.facts.faults.count == 1,
+      let failed = arrows.first(where: { $0.messageClass == .ask })?.start,
+      case let deposition = arrows.filter({ $0.start < failed }), deposition.contains(where: story.endsLead),
+      !overview.callouts.contains(where: { failed <= $0.at && $0.at <= window.to }),
+      let victory = story.facts.leaderships.map(\.stretch.from).first(where: { $0 > failed }), victory > window.to,
+      let votes = gist.exchanges.first(where: { $0.arrows.contains { $0.messageClass == .yes && $0.end == victory } })
+    else { return nil }
+    let counted = votes.arrows.filter { $0.end <= victory && !$0.isLost }
+    guard let asked = counted.first?.start else { return nil }
+    return (
+      Passage(
+        window: ZoomWindow(from: window.from, to: deposition.map(\.end).reduce(window.from, max)), arrows: deposition),
+      Passage(window: ZoomWindow(from: asked, to: victory), arrows: counted).withoutUnanswered(in: story)
+    )
   }
 
   /// Both phases of a transaction whose manager is down between them, without what the others ask each other meanwhile.

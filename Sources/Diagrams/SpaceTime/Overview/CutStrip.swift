@@ -137,7 +137,9 @@ extension DrawnRun {
     let events = localEvents.filter { ![.timer, .heal].contains($0.event.kind) }.map(\.event.time)
     let last = (events + told.filter { $0.at != heal }.map(\.at)).reduce(from, max)
     let (span, isWaitedFor) = ((last - from).microseconds, heal - last <= last - from || facts.cuts[0].lost == 0)
-    let end = max(last + Elapsed(microseconds: span / 6), isWaitedFor ? heal + Elapsed(microseconds: span / 12) : last)
+    let end = max(
+      last + Elapsed(microseconds: span / (showsHoldings ? 3 : 6)),
+      isWaitedFor ? heal + Elapsed(microseconds: span / 12) : last)
     return from < end && end < to ? part(from: from, to: end) : self
   }
 }

@@ -27,6 +27,7 @@ struct EnlargedGist {
     let commit = Passage.blockade(of: gist, in: plain.story) ?? Passage.transactionAtCut(of: gist, in: plain.story)
     guard let weightiest = (commit ?? ZoomWindow.passage(of: gist, in: plain))?.withCauseOfDecision(in: plain.story),
       let enlarged = Self(aroundCut: weightiest, in: plain) ?? Self(afterHeal: weightiest, of: gist, in: plain)
+        ?? weightiest.depositionAndVictory(of: gist, in: plain).flatMap({ Self($0, beside: $1, in: plain) })
         ?? Self(weightiest, of: gist, in: plain)
     else { return nil }
     self = enlarged
@@ -83,6 +84,21 @@ struct EnlargedGist {
     let sides = told.untangled(for: gist.arrows.filter(\.isDoomed))
     let few = sides.withProposers(above: zoom)
     (overview, bystanders, zooms) = (few?.0 ?? sides, few?.1, [zoom])
+  }
+
+  /// Two passages side by side, on the lanes of those who send in either.
+  private init?(_ first: Passage, beside second: Passage, in plain: Overview) {
+    let all = Passage(window: second.window, arrows: first.arrows + second.arrows)
+    let both = all.withSenders(and: plain.callouts.compactMap(\.node), in: plain.story)
+    let arranged = both.absent.isEmpty ? nil : plain.untangled(for: both)
+    let overview = arranged?.0 ?? plain.untangled(for: both.arrows)
+    guard let pair = overview.enlargements(of: first.without(both.absent), beside: second.without(both.absent)) else {
+      return nil
+    }
+    let few = overview.withOneFollower(of: pair[0].frame.order, beside: [], ofLanes: pair[0].frame.order.count)
+    (self.overview, bystanders, zooms) = (
+      few?.0 ?? overview, few?.1 ?? (both.absent.count > 1 ? arranged?.1 : nil), pair
+    )
   }
 
   private init?(_ weightiest: Passage, of gist: Gist, in plain: Overview) {

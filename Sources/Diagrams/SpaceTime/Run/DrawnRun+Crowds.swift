@@ -98,7 +98,9 @@ extension DrawnRun {
     let sent = arrows.prefix { $0.start <= last }.map(\.end).filter { $0 - last < typicalLatency * 4 }
     // Where nodes suspect each other across a cut, their ribbons and signs need all room that there is.
     let isOfSuspicions = nodes.count > 4 && !facts.cuts.isEmpty && Set(facts.detections.map(\.suspect)).count > 1
-    let air = isOfSuspicions ? (last - from).microseconds / 25 : typicalLatency.microseconds / 2
+    // A short verdict at the very edge would be overlooked.
+    let air =
+      isOfSuspicions ? (last - from).microseconds / (suspectOfRibbons == nil ? 25 : 9) : typicalLatency.microseconds / 2
     let end = sent.reduce(last, max) + Elapsed(microseconds: air)
     let least = isOfSuspicions ? Elapsed(microseconds: (end - from).microseconds / 3) : (end - from) * 5
     let isLong = to - end > max(least, typicalLatency * (isOfSuspicions ? 20 : 60))
