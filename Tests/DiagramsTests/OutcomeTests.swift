@@ -54,6 +54,10 @@ struct OutcomeTests: SpaceTimeCases {
         let hasSent = run.events.contains { $0.kind == .send && $0.node == decision.node && $0.time < decision.at }
         #expect(!end.words.contains("not voted") || !hasSent, "seed \(seed)")
       }
+      for silence in ribbons(in: scene) where silence.words.hasSuffix("no vote") {
+        let votes = run.messages.filter { run.name($0.source) == silence.node && $0.messageClass == .yes }
+        #expect(votes.allSatisfy { run.text($0.type) != "prepared" && run.text($0.type) != "yes" }, "seed \(seed)")
+      }
       strips += 1
       shown += hasEnlargement(scene) && ends.count > 1 ? 1 : 0
     }

@@ -75,7 +75,10 @@ private struct Pins {
     let area = Rect(minX: panel.area.minX - 8, minY: panel.area.minY, maxX: panel.area.maxX + 4, maxY: panel.area.maxY)
     for disc in discs {
       let target = Self.target(of: disc, on: panel)
-      let places = target.map { self.places(of: disc.first, at: $0) } ?? []
+      // No lane leads from a beak to a cross.
+      let places = (target.map { self.places(of: disc.first, at: $0) } ?? []).filter {
+        !disc.tellsLoss || !panel.story.showsOutcomes || abs($0.offset) < 2 * Self.radius
+      }
       // Neighbours are read in the direction of time.
       let costs = places.map { pin in
         let isReversed =

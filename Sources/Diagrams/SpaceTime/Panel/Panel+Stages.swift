@@ -116,7 +116,7 @@ extension Panel {
     }
     // Two of one tint would be one ribbon.
     let follows = lane.stretches.contains { $0.to == stretch.from && $0.condition == stretch.condition }
-    let fill = tint(of: stretch, look, theme)
+    let fill = isSilence(stretch, of: lane.node) ? theme.paper : tint(of: stretch, look, theme)
     look.draw(
       ribbon: band(from + (follows ? 2 : 0), to, half: style.ribbon), fill, axes.orientation, of: name, on: &canvas)
     guard let label = stageLabels.first(where: { $0.node == lane.node && $0.stretch == stretch }) else { return }
@@ -129,6 +129,12 @@ extension Panel {
       label.text, size: Metrics.smallSize, weight: .semibold, color: look.ink(theme),
       at: axes.point(along: (start + end) / 2, across: across + 3.6), anchor: .middle,
       angle: axes.orientation == .down ? -90 : 0, Tag(.roleWord, node: name, style: "stage"))
+  }
+
+  /// Whether it is of a participant that has not voted, and not decided either: in grey it would seem to have aborted.
+  fileprivate func isSilence(_ stretch: Lane.Stretch, of node: NodeID) -> Bool {
+    stretch.condition == .staged(.plain) && !story.showsHoldings
+      && stretch.from < story.facts.decidedFirst(by: node) ?? .never
   }
 
   /// A quiet stage that is about the rarer of two values has the tint of the lines that carry that.
@@ -221,14 +227,16 @@ extension Legend {
   static func stageEntries(_ panels: [Panel]) -> [Page.LegendEntry] {
     var named = Set(panels.flatMap(\.stageLabels).filter { $0.text != $0.stretch.detail }.map(\.stretch.words))
     return quietEntries(panels)
-      + panels.flatMap(\.stagedStretches).compactMap { _, stretch in
+      + panels.flatMap(\.stagedStretches).compactMap { node, stretch in
         guard case .staged(let look) = stretch.condition, named.insert(stretch.words).inserted else { return nil }
         let alike = panels.flatMap(\.stagedStretches).map(\.stretch).filter { $0.words == stretch.words }
         let isAboutSame = stretch.isOpinion && alike.allSatisfy { $0.detail == stretch.detail }
         let words = (isAboutSame ? stretch.detailedWords : []) + stretch.plainWords
+        let isHollow = panels[0].isSilence(stretch, of: node)
         return Page.LegendEntry(words: words[0], swatchWidth: 14) { canvas, point in
           let swatch = Rect(center: point + Point(7, 0), width: 14, height: 15)
-          look.draw(ribbon: swatch, look.tint(canvas.theme), .down, of: nil, on: &canvas)
+          look.draw(
+            ribbon: swatch, isHollow ? canvas.theme.paper : look.tint(canvas.theme), .down, of: nil, on: &canvas)
         }
       }
   }

@@ -29,7 +29,24 @@ extension DrawnRun {
         Stage(of: vote.node, from: $0.from, to: $0.to, .trying, ["\(prepared): has to wait", prepared])
       }
     }
-    return waits + ends
+    return waits + silences + ends
+  }
+
+  /// Of each node whose call to vote the cut stops, and that says nothing: from then until it decides. That vote is what others miss.
+  private var silences: [Stage] {
+    guard let call = arrows.first(where: { $0.messageClass == .ask }), isCallForVotes(call, Causality(self)) else {
+      return []
+    }
+    return arrows.filter { $0.departure == call.departure && $0.isLost }.compactMap { lost in
+      let end = facts.decided.first { $0.node == lost.target }?.at ?? to
+      guard lost.end < end, !arrows.contains(where: { $0.source == lost.target && $0.start < end }) else { return nil }
+      return Stage(of: lost.target, from: lost.end, to: end, .plain, ["misses the call: no vote", "no vote"])
+    }
+  }
+
+  /// Whether a question comes of the request or of a vote, and not of impatience.
+  private func isCallForVotes(_ question: Arrow, _ causality: Causality) -> Bool {
+    question.start == facts.requests.first?.at || causality.cause(of: question)?.messageClass == .yes
   }
 
   /// From each decision on. One that the question of an impatient node brings about, of a node that has not voted, says so.
@@ -38,11 +55,9 @@ extension DrawnRun {
     return facts.decided.map { decision in
       let (value, node) = (text(decision.value, limit: 16), decision.node)
       let words = "\(dialect.words[.decide].done) \(value)"
-      // The call for votes comes of a request or a vote, and whoever aborts on that votes no.
-      let isAsked =
-        causality.cause(of: NodeStep(node: node, at: decision.at)).map {
-          $0.messageClass == .ask && causality.cause(of: $0) == nil && $0.start > facts.requests.first?.at ?? .never
-        } ?? false
+      // Whoever aborts on the call for votes votes no.
+      let cause = causality.cause(of: NodeStep(node: node, at: decision.at))
+      let isAsked = cause.map { $0.messageClass == .ask && !isCallForVotes($0, causality) } ?? false
       let hasVoted = arrows.contains { $0.source == node && $0.start < decision.at }
       let reason =
         isAsked && !hasVoted && isAbort(decision) ? ["\(words): it had not voted", "\(value): had not voted"] : []
