@@ -48,9 +48,9 @@ struct ExplainedRunTests: SpaceTimeCases {
     #expect(printed >= 3)
   }
 
-  @Test(arguments: ["three-phase-commit-partition", "paxos-commit-crash", "quorum-store-refuses"])
+  @Test(arguments: ["three-phase-commit-crash", "paxos-commit-crash", "quorum-store-refuses"])
   func `bursts of messages far apart stand on two plots with the same lanes`(name: String) throws {
-    let parted = try fivePictures(of: name).filter { $0.scene.saysWhole("on in the second plot") }
+    let parted = try fivePictures(of: name, orientation: .right).filter { $0.scene.saysWhole("on in the second plot") }
     #expect(!parted.isEmpty)
     for (run, scene, call) in parted {
       let lanes = texts(in: scene) { $0.kind == .laneName }.sorted { $0.text.position.y < $1.text.position.y }

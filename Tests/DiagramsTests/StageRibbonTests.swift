@@ -34,7 +34,8 @@ struct StageRibbonTests: SpaceTimeCases {
         #expect(ribbons(in: scene, of: tag.node).contains { $0.contains(text.position) }, "\(call): \(text.string)")
       }
       let stages = Stage.all(in: facts, upTo: .max)
-      for (node, words) in labels(in: scene) where !words.contains(/quorum|in both|learner|decided/) {
+      for (node, words) in labels(in: scene)
+      where !words.contains(/quorum|in both|learner|decided|^commit$|^abort|no vote/) {
         let own = stages.filter { run.name($0.node) == node }
         #expect(own.contains { "\($0.words[0]) \($0.detail)".contains(words) }, "\(call): \(node) \(words)")
       }

@@ -221,14 +221,18 @@ struct Story {
     return withoutRepeats(drafts.filter { $0.at >= facts.begin && isShown($0.node) && isOfShown($0.sentence) })
   }
 
-  /// Whether chance takes it from two phases; or the only cut does, before anybody has decided, where a third node
-  /// then ends the transaction: that loss is why it has to.
+  /// Whether chance takes it from two phases; or the only cut does, before anybody has decided: that loss is why somebody has to take over.
+  /// Not where its sender or its target is the node that was asked, decides first, and says itself what it misses.
   private var doesFirstLossHoldUpTransaction: Bool {
     guard let first = facts.firstLosses.first else { return false }
     if facts.transaction != nil { return facts.faults.isEmpty && first.cause == .loss }
-    let lost = facts.message(first.message)
-    return facts.nodes.count > 4 && facts.commitsOrAborts && onlyTrouble?.cut != nil && milestone() != nil
-      && first.at < facts.decided[0].at && ![lost.source, lost.target].contains(facts.decided[0].node)
+    guard facts.nodes.count > 4, facts.commitsOrAborts, onlyTrouble?.cut != nil, milestone() != nil else {
+      return false
+    }
+    let (lost, decision) = (facts.message(first.message), facts.decided[0])
+    let isSaid =
+      [lost.source, lost.target].contains(decision.node) && decision.node == facts.requests[0].attempts.first?.node
+    return first.at < decision.at && !isSaid
   }
 
   /// Who takes office beside another does not say so where a remark of that instant tells of both.

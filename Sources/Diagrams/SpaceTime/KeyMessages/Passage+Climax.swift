@@ -28,7 +28,10 @@ extension Passage {
       let isAwaited =
         story.showsHoldings || story.isWordOfManager(tale.steps[0]) || tale.steps[0].at == story.caption.focus
       let hasRoom = before.tears == 0 && before.toScale <= reachOfClimax.part
-      let tears = !hasRoom ? 0 : isAwaited ? 2 : tale.isHeard ? 1 : 0
+      // That a wait of two phases ends while the cut lasts, no overview explains.
+      let endsWait =
+        story.hasTwoPhases && tale.isHeard && before.tears < 2 && story.facts.cuts[0].stretch.to >= tale.steps[0].at
+      let tears = hasRoom && isAwaited ? 2 : hasRoom && tale.isHeard || endsWait ? 1 : 0
       if after.toScale <= reachOfClimax.whole, after.tears <= before.tears + tears { climax = both }
     }
     let spans = climax.spans
@@ -43,6 +46,9 @@ extension Passage {
     var steps: [NodeStep]
     var arrows: Set<Arrow>
 
+    /// A round with no more is drawn whole.
+    private static let fewAnswers = 2
+
     /// Of a timeout it has the question with its answers; of a broadcast what is stopped; and of what the step asks, the answers up to that
     /// which settles it.
     ///
@@ -52,9 +58,9 @@ extension Passage {
       func round(from step: NodeStep) -> [Arrow] {
         let sent = chains.sequel(of: step)
         let answers = sent.flatMap { causality.sent[$0.arrival] ?? [] }.filter { $0.target == step.node }
-        // In a store the last answer may bring about a repair.
+        // In a store the last answer may bring about a repair; and of two acceptors, one would seem not to be asked.
         let settling = answers.filter { causality.changesReceiver($0) || causality.sent[$0.arrival] != nil }
-        let last = story.showsHoldings ? nil : settling.map(\.end).min()
+        let last = story.showsHoldings || answers.count <= Self.fewAnswers ? nil : settling.map(\.end).min()
         let counted = answers.filter { $0.end <= last ?? .never }
         // A question without its answer would seem to have none.
         let left = answers.filter { !counted.contains($0) }.map(\.departure)
@@ -69,15 +75,21 @@ extension Passage {
       let asked = timeouts.prefix(1).map(\.setting).filter { $0.at >= earliest }
       let chain = chains.chain(to: step)
       let fans = chain.filter { $0.source == step.node && !$0.isAnswer }.flatMap { line in
-        round(from: line.departure).filter { story.showsHoldings || line.isLost || $0.isLost && !$0.isAnswer }
+        let isWhole = story.showsHoldings || line.isLost || chains.sequel(of: line.departure).count <= Self.fewAnswers
+        return round(from: line.departure).filter { isWhole || $0.isLost && !$0.isAnswer }
       }
       let own = chain + (asked + [step]).flatMap(round) + fans
       // A manager goes by all votes.
       let votes = story.arrows.filter {
         story.isWordOfManager(step) && $0.start < step.at && [$0.source, $0.target].contains(step.node)
       }
+      let recent = own.filter { $0.end >= earliest }
+      // The last answer of an earlier round would seem to be all that it takes.
+      let whole = recent.filter {
+        !$0.isAnswer || $0.end > onset || causality.cause(of: $0).map(recent.contains) != false
+      }
       steps = [step]
-      arrows = Set((own.filter { $0.end >= earliest } + votes).filter { !$0.isDuplicate && story.contains($0.end) })
+      arrows = Set((whole + votes).filter { !$0.isDuplicate && story.contains($0.end) })
     }
 
     var arrived: Int { arrows.count { !$0.isLost } }
@@ -116,7 +128,10 @@ extension Passage {
     let between = arrows.filter(lanes.joins)
     let stopped = StoppedLines(among: between, on: lanes, of: story).shortestOfEachStep
     passage.arrows = between.filter { $0.fate != .lost(.partition) || stopped.contains($0) }
-    passage.window.from = passage.arrows.first?.start ?? window.from
+    let first = passage.arrows.first?.start ?? window.from
+    // A cut that has only just begun is seen to begin.
+    passage.window.from =
+      story.firstFault.flatMap { first - $0 < story.typicalLatency * 2 ? min($0, first) : nil } ?? first
     return passage
   }
 }

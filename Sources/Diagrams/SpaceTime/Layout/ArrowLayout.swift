@@ -349,7 +349,6 @@ struct ArrowLayouter {
       gaps.append((middle - half)...(middle + half))
     }
     if let corner = corner(of: arrow.target, cutBy: segment) { gaps.append(corner) }
-    if let corner = corner(of: arrow.source, leftBy: segment) { gaps.append(corner) }
     gaps.sort { $0.lowerBound < $1.lowerBound }
     var pieces: [Segment] = []
     var from = 0.0
@@ -376,17 +375,6 @@ struct ArrowLayouter {
       (1 - exit) * line.length > 8
     else { return nil }
     return entry...exit
-  }
-
-  /// The part of a line that leaves right before the ribbon of an opinion and runs through its corner, in fractions; nil where none does.
-  /// Such a ribbon begins amid routine, whose lines are too pale for it.
-  private func corner(of source: NodeID, leftBy line: Segment) -> ClosedRange<Double>? {
-    let (rest, way) = (abs(axes.across(line.start) - axes.across(source)), line.end - line.start)
-    let exit = (ribbon + 1 - rest) / abs(axes.across(way))
-    guard rest < ribbon, exit < 1 else { return nil }
-    let passed = axes.along(line.start)...max(axes.along(line.point(at: exit)), axes.along(line.start))
-    let isCut = lanes[source]?.stretches.contains { $0.isOpinion && passed.contains(axes.time.position($0.from)) }
-    return isCut == true ? 0...exit : nil
   }
 
   /// Half of the gap across a lane: what lies there, and a little air.

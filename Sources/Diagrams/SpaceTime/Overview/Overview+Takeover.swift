@@ -65,8 +65,15 @@ extension Overview {
     guard story.showsIncidents, story.mayRearrange, story.nodes.count > 5,
       facts.hasFaultsAmongPrimaries, leads.count == 1, var change = story.viewChange(to: leads[0])
     else { return nil }
-    let ends = Set(change.arrows.flatMap { [$0.source, $0.target] })
     let told = callouts.filter { window.contains($0.at) }
+    // The old primary need not be of the majority that begins the view.
+    let consenting = Set(change.arrows.flatMap { [$0.source, $0.target] })
+    let deposing = story.arrows.filter { call in
+      story.endsLead(call) && consenting.contains(call.source) && !consenting.contains(call.target)
+        && change.window.contains(call.start) && told.contains { $0.node == call.target && $0.at == call.end }
+    }
+    change.arrows = (change.arrows + deposing).inOrderOfSending
+    let ends = consenting.union(deposing.map(\.target))
     guard told.allSatisfy({ change.window.contains($0.at) && !$0.tellsLoss && $0.node.map(ends.contains) == true })
     else { return nil }
     let isHindered = story.arrows.contains {

@@ -90,6 +90,7 @@ struct StripForm {
     leftOut = Legend.entry(
       counting: whole.arrows.filter { !plan.lines.contains($0) }, of: whole.facts,
       besides: plan.overview.story.endsLeftOut(of: whole), opening: Self.opening(of: plan.overview, isEnlarged: true))
+    alone = PassageForm(plan.zoom, under: overview, in: whole)
   }
 
   /// Nil where the run is of no ``Rumor``.

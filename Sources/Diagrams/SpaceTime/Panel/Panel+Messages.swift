@@ -301,16 +301,24 @@ extension Panel {
     }
   }
 
-  /// Whether it is an empty round that may be pale: on the tint of a wall, a wait or of evidence that would not be seen.
+  /// Whether it is an empty round that may be pale: on the tint of a wall, a wait, an opinion or of evidence that would not be seen.
   private func isBackground(_ layout: ArrowLayout) -> Bool {
     let arrow = layout.arrow
     guard hasBackground, evidence.isEmpty, lies.isEmpty, arrow.messageClass == .append, arrow.detail.isEmpty,
       arrow.isRoutine || arrow.isDoomed
     else { return false }
     if arrow.wait > .zero || !story.facts.leaderStalls.isEmpty { return false }
-    return !walls.contains { wall in
-      let tint = axes.rect(of: wall).inset(by: -3)
-      return layout.pieces.contains { $0.length(inside: tint) > 0 }
+    // The ribbon of an opinion begins and ends amid routine, which then grazes its corners.
+    let opinions = [arrow.source, arrow.target].flatMap { node in
+      (lanes[node]?.stretches ?? []).filter(\.isOpinion).map {
+        axes.rect(
+          along: axes.time.position($0.from) - 1.5, axes.time.position($0.to) + 1.5,
+          across: axes.across(node) - style.ribbon + 1,
+          axes.across(node) + style.ribbon - 1)
+      }
+    }
+    return !(walls.map { axes.rect(of: $0).inset(by: -3) } + opinions).contains { tint in
+      layout.pieces.contains { $0.length(inside: tint) > 0 }
     }
   }
 

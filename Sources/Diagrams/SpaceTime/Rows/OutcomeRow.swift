@@ -74,7 +74,8 @@ struct OutcomeRow {
         if let verdict = held.first(where: { $0.look == .ruling }) {
           Block(from: instant, words: words(verdict, by: "somebody") + ["mistaken", "wrong"], look: .verdict)
         } else if let doubt = held.first {
-          Block(from: instant, words: words(doubt, by: "somebody"), look: .doubtful)
+          Block(
+            from: instant, words: words(doubt, by: "somebody") + [story.dialect.words[.suspect].done], look: .doubtful)
         } else {
           Block(from: instant, words: words(slightest, by: "nobody") + ["none"], look: .open)
         }

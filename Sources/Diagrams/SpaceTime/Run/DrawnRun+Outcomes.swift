@@ -92,9 +92,11 @@ extension DrawnRun {
   }
 
   /// Of each replica from its first copy on: whether it lacks a write that is acknowledged, or has one that is refused. Nil unless a few requests
-  /// read and write one key, each write with a value of its own.
+  /// read and write one key, each write with a value of its own, and without ballots.
   private var freshness: [Stage]? {
-    guard facts.requests.count <= Self.mostRequests, let writes = facts.distinctWritesOfOneKey else { return nil }
+    guard facts.requests.count <= Self.mostRequests, !arrows.contains(where: \.term.isKnown),
+      let writes = facts.distinctWritesOfOneKey
+    else { return nil }
     let (copies, acknowledged) = (copies, acknowledgedWrites)
     // Which write replaces which is known only where a replica has given one up for the other: a later one may be a sibling.
     var replaced: [LabelID: Set<LabelID>] = [:]
