@@ -202,7 +202,20 @@ struct OutcomeTests: SpaceTimeCases {
     #expect(folded >= 2)
   }
 
-  @Test func `a pale line does not run through the corner of a ribbon that begins as it leaves`() throws {
+  @Test func `a lost probe is told from a request without colour`() throws {
+    let text = """
+      protocol: swim
+      nodes: [A, B, C, D, E, F, G]
+      duration: 2s
+      events: [{at: 174ms, partition: [[G], [others]]}, {at: 909ms, heal: all}, {at: 296ms, pause: B}, {at: 600ms, resume: B}]
+      """
+    let scene = try scene(run(written: text, seed: 7203)) {
+      ($0.from, $0.to) = (.zero + .milliseconds(30), .zero + .milliseconds(650))
+    }
+    #expect(scene.lint().results.first { $0.check.id == "L8" }?.hasFailed == false)
+  }
+
+  @Test func `a line that grazes the ribbon of an opinion is not pale`() throws {
     let text = """
       protocol: swim
       nodes: [A, B, C, D, E, F, G, H]

@@ -308,6 +308,8 @@ extension Panel {
       arrow.isRoutine || arrow.isDoomed
     else { return false }
     if arrow.wait > .zero || !story.facts.leaderStalls.isEmpty { return false }
+    // A probe that is lost is why somebody is suspected.
+    if arrow.isLost, story.showsOpinions { return false }
     // The ribbon of an opinion begins and ends amid routine, which then grazes its corners.
     let opinions = [arrow.source, arrow.target].flatMap { node in
       (lanes[node]?.stretches ?? []).filter(\.isOpinion).map {
