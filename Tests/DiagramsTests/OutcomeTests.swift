@@ -209,10 +209,11 @@ struct OutcomeTests: SpaceTimeCases {
       duration: 2s
       events: [{at: 174ms, partition: [[G], [others]]}, {at: 909ms, heal: all}, {at: 296ms, pause: B}, {at: 600ms, resume: B}]
       """
-    let scene = try scene(run(written: text, seed: 7203)) {
-      ($0.from, $0.to) = (.zero + .milliseconds(30), .zero + .milliseconds(650))
+    let run = try run(written: text, seed: 7203)
+    let window = try scene(run) { ($0.from, $0.to) = (.zero + .milliseconds(30), .zero + .milliseconds(650)) }
+    for scene in [window, try scene(run)] {
+      #expect(scene.lint().results.first { $0.check.id == "L8" }?.hasFailed == false)
     }
-    #expect(scene.lint().results.first { $0.check.id == "L8" }?.hasFailed == false)
   }
 
   @Test func `a line that grazes the ribbon of an opinion is not pale`() throws {

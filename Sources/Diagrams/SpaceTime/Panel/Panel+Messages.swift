@@ -144,7 +144,9 @@ extension Panel {
       if pen.head == .open, pen.width > 2 { pen.length = 9 }
     }
     // Without a head only its width tells it from a request that is lost above.
-    if isLabelledGist, layout.arrow.isDoomed, layout.arrow.messageClass == .append { pen.width = 1 }
+    if isLabelledGist || story.showsOpinions, layout.arrow.isDoomed, layout.arrow.messageClass == .append {
+      pen.width = 1
+    }
     if oddOnes.contains(layout.arrow.message) {
       pen.color = oddColor(theme)
       if lies.isEmpty, rivals.isEmpty { (pen.width, pen.length) = (Self.widthOfUntinted, 10) }
