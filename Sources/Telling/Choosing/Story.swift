@@ -221,7 +221,7 @@ struct Story {
     return withoutRepeats(drafts.filter { $0.at >= facts.begin && isShown($0.node) && isOfShown($0.sentence) })
   }
 
-  /// Whether chance takes it from two phases; or the only cut does, before anybody has decided: that loss is why somebody has to take over.
+  /// Whether chance takes the first lost message from two phases; or the only cut does, before anybody has decided: that loss is why somebody has to take over.
   /// Not where its sender or its target is the node that was asked, decides first, and says itself what it misses.
   private var doesFirstLossHoldUpTransaction: Bool {
     guard let first = facts.firstLosses.first else { return false }

@@ -176,8 +176,8 @@ struct GistStrip {
     }
   }
 
-  /// The rounds of a leader without a majority, or the requests of a proposer, that have one lane between them and the wall: that they die
-  /// there is why another is elected, or nothing is decided.
+  /// The rounds of a leader without a majority or of one that outlasts the only cut, or the requests of a proposer, that have one lane between them and the wall: that they die
+  /// there is why another stands, or nothing is decided.
   private static func roundsInVain(among arrows: [Arrow], on lanes: [NodeID], _ story: DrawnRun) -> Set<Int> {
     let decidesOneValue = story.dialect.capabilities.has(.decree)
     // Else the only wall would seem to stop nothing of a leader that goes on.

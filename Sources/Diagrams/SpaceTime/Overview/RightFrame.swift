@@ -72,7 +72,7 @@ struct RightFrame {
     time = TimeMap(plan, start: start, length: length, largestShare: 0.2)
   }
 
-  /// Either end of a cut, a client that is turned away, or a proposer that gives up, far from all else, would be a sliver between two tears.
+  /// Either end of a cut, in a gist a client that is turned away, or a proposer that gives up, far from all else, would be a sliver between two tears.
   /// It goes into one tear, whose words tell of the cut; the overview shows both. The request whose answer the headline is about stays.
   private static func withoutSlivers(_ instants: [Instant], in story: DrawnRun, _ arrows: [Arrow]) -> [Instant] {
     let clients = story.localEvents.filter { $0.event.kind == .request || $0.event.kind == .response }.map(\.event.time)

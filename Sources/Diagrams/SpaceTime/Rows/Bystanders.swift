@@ -192,6 +192,7 @@ extension DrawnRun {
     withoutIdleNodes(ifAtLeast: nodes.count == 5 ? 2 : 1)
   }
 
+  /// Like ``withoutIdleNodes``, where so many are idle and none is left out yet.
   func withoutIdleNodes(ifAtLeast least: Int) -> DrawnRun {
     guard (5...12).contains(nodes.count), !arrows.isEmpty, idleNodes.isEmpty else { return self }
     var idle = Set(nodes).subtracting(caption.callouts.compactMap(\.node))

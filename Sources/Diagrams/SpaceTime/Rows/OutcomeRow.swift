@@ -50,7 +50,7 @@ struct OutcomeRow {
       let both = "\(value) and \(story.text(other.value, limit: 16))"
       return Block(from: other.at, words: ["both \(both)", both, "both"], look: .broken)
     }
-    // In the ballot that decides it, that is a matter of one message.
+    // A value that is chosen in the ballot that decides it is unknown for too short a time to tell.
     let chosen = (story.dialect.capabilities.has(.decree) ? story.facts.chosen : nil).flatMap { chosen in
       chosen.term < first.term && chosen.value == first.value && chosen.at < first.at
         ? Block(from: chosen.at, words: ["\(value) is chosen, and nobody knows it", "chosen"], look: .doubtful) : nil
@@ -61,7 +61,7 @@ struct OutcomeRow {
     ].compactMap(\.self)
   }
 
-  /// The gravest that any node has of a suspect which runs all the time.
+  /// The gravest opinion that any node has of a suspect which runs all the time.
   private static func opinions(of suspect: NodeID, in story: DrawnRun) -> [Block] {
     let stages = story.stages.filter { $0.peers == [suspect] }
     let name = story.name(of: suspect, within: 16)

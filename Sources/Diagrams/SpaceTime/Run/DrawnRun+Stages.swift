@@ -126,7 +126,7 @@ extension DrawnRun {
     }
   }
 
-  /// Whether a rule is broken, and how far each node has come is why; or a bare lane says that its node has not heard: then all are drawn.
+  /// Whether they are outcomes; or a rule is broken, and how far each node has come is why; or a bare lane says that its node has not heard: then all are drawn.
   private var doStagesExplain: Bool {
     showsOutcomes || !facts.violations.isEmpty && facts.liars.isEmpty || spreadsOneItem
   }
