@@ -64,6 +64,8 @@ public enum Occasion: Hashable, Sendable {
     case toss
     /// A client's write is acknowledged.
     case write
+    /// A client's write is refused after its node has sent it to others.
+    case refusal
     /// A client's read is answered.
     case read
     /// A client's read finds the values of two writes.
@@ -84,6 +86,8 @@ public enum Occasion: Hashable, Sendable {
   case step(String)
   /// A node sends messages of this type.
   case sending(String)
+  /// A message of this type is lost.
+  case loss(String)
   /// A node has counted enough messages of this type.
   case count(String)
   /// A mistake that is built into the program, by its word in the setting `flaws`.

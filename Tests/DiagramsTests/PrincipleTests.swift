@@ -103,7 +103,7 @@ struct PrincipleTests: SpaceTimeCases {
       let dialect = try #require(library.dialect(named: scenario.system))
       let types = dialect.principles.keys.compactMap { occasion -> String? in
         switch occasion {
-        case .sending(let type), .count(let type): type
+        case .sending(let type), .loss(let type), .count(let type): type
         default: nil
         }
       }

@@ -70,11 +70,12 @@ struct DialectKeyTests {
   @Test func `principles are added to those of the base, and none takes them back`() throws {
     let base = "milestones: {cut: cut}\nprinciples: {fall: Old., tie: Kept., victory: Gone., steps: {cut: Step.}}"
     let own = try read(
-      "principles: {fall: New., victory: none, sendings: {a: Sent.}, counts: {a: Counted.}, flaws: {b: Flawed.}}",
+      "principles: {fall: New., victory: none, sendings: {a: Sent.}, losses: {a: Lost.}, counts: {a: Counted.}, flaws: {b: Flawed.}}",
       over: base)
     #expect(
       own.principles == [
         .moment(.fall): "New.", .moment(.tie): "Kept.", .step("cut"): "Step.", .sending("a"): "Sent.",
+        .loss("a"): "Lost.",
         .count("a"): "Counted.", .flaw("b"): "Flawed.",
       ])
     for lines in ["principles: none", "words: {era: epoch}", "roles: {leader: chief}"] {

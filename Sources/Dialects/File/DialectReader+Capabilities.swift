@@ -2,7 +2,8 @@ import StrictYAML
 import Timelines
 
 extension DialectReader {
-  static let messageKeys = ["word"] + MessageClass.allCases.map(\.word) + ["sender", "receiver", "deed"]
+  static let messageKeys =
+    ["word"] + MessageClass.allCases.map(\.word) + ["sender", "receiver", "first-receiver", "deed"]
 
   /// What a capability may say beside the names of its messages.
   static func extraKeys(of capability: Capability) -> [String] {
@@ -34,6 +35,7 @@ extension DialectReader {
         words.word = try text(map, "word", upTo: 40)
         words.sender = try text(map, "sender", upTo: 12)
         words.receiver = try text(map, "receiver", upTo: 12)
+        words.firstReceiver = try text(map, "first-receiver", upTo: 12)
         words.deed = try text(map, "deed", upTo: 90)
         for kind in MessageClass.allCases {
           if let short = try text(map, kind.word, upTo: 22) { words.short[kind] = short }

@@ -1,7 +1,8 @@
 import StrictYAML
 
 extension DialectReader {
-  static let principleKeys = Occasion.Moment.allCases.map(\.rawValue) + ["steps", "sendings", "counts", "flaws"]
+  static let principleKeys =
+    Occasion.Moment.allCases.map(\.rawValue) + ["steps", "sendings", "losses", "counts", "flaws"]
 
   /// `none` takes back what the base says: one principle, or all.
   func readPrinciples(_ node: Node, into dialect: inout Dialect) throws(DialectError) {
@@ -26,6 +27,7 @@ extension DialectReader {
       rows.append((.step(code), value))
     }
     rows += try named("sendings").map { (.sending($0.key), $0.value) }
+    rows += try named("losses").map { (.loss($0.key), $0.value) }
     rows += try named("counts").map { (.count($0.key), $0.value) }
     rows += try named("flaws").map { (.flaw($0.key), $0.value) }
     for (occasion, value) in rows {

@@ -12,6 +12,8 @@ public struct MessageWords: Hashable, Sendable {
   public var sender: String?
   /// The same for a node that is sent such messages.
   public var receiver: String?
+  /// The same for the node to which the first of all such messages is sent; it counts before `receiver`.
+  public var firstReceiver: String?
   /// What an honest node does by sending one, without its name, and after a colon why: "asks others to ping for it: its own ping has no
   /// answer". It has to hold of every such message. A run of which little else is told has a remark in these words.
   public var deed: String?
