@@ -186,8 +186,10 @@ struct PaxosCommit: Deciding {
     let ballot = Ballot.next(
       after: persistent.promised, for: NodeID(acceptors.firstIndex(of: me) ?? 0), of: acceptors.count)
     attempt = Attempt(ballot: ballot, heard: managers.map { _ in nil })
+    let leader = me == acceptors[0] ? nil : acceptors[0]
+    let whose = leader.map { "in place of the leader, \(turn.name($0))" } ?? "of its own"
     turn.recordMilestone(
-      "takes-over", "begins a ballot of its own: a prepared node has asked how it ended")
+      "takes-over", "begins a ballot \(whose): a prepared node has asked how it ended", peer: leader)
     send(.phase1a(ballot), to: acceptors, &turn)
   }
 
@@ -204,7 +206,7 @@ struct PaxosCommit: Deciding {
     let commits = !arePrepared.contains(false)
     turn.recordRound(
       "proposes \(commits ? "commit" : "abort")", counting: "promises", of: current.answered, among: acceptors)
-    attempt = Attempt(ballot: ballot, commits: commits)
+    attempt = Attempt(ballot: ballot, commits: commits, heard: current.heard)
     send(.phase2a(ballot, arePrepared: arePrepared), to: acceptors, &turn)
   }
 
@@ -215,10 +217,21 @@ struct PaxosCommit: Deciding {
     if persistent.hasCommitted == nil {
       turn.recordRound(commits ? "commits" : "aborts", counting: "acceptances", of: answered, among: acceptors)
       let deed = (commits ? "commits" : "aborts") + (me == acceptors[0] ? "" : " in the leader’s place")
-      let known = "\(quorum) of \(acceptors.count) acceptors \(commits ? "have all votes" : "agree")"
-      turn.recordMilestone("terminates", acceptors.count == 1 ? deed : "\(deed): \(known)")
+      turn.recordMilestone("terminates", acceptors.count == 1 ? deed : "\(deed): \(grounds(commits))")
     }
     announce(commits, &turn)
+  }
+
+  /// Why its ballot ends as it does.
+  private func grounds(_ commits: Bool) -> String {
+    let (majority, heard) = ("\(quorum) of \(acceptors.count) acceptors", attempt?.heard ?? [])
+    if commits { return "\(majority) have all votes" }
+    let refusals = heard.compactMap(\.self).filter { !$0.isPrepared }
+    if refusals.contains(where: { $0.ballot == .none }) { return "it finds a no" }
+    if !refusals.isEmpty { return "an earlier ballot has proposed that" }
+    let missing = heard.count { $0 == nil }
+    if missing == 0 { return "\(majority) agree" }
+    return missing == heard.count ? "it finds no vote" : "it lacks \(missing) of \(heard.count) votes"
   }
 
   private mutating func announce(_ commits: Bool, _ turn: inout Turn<Message, Timer>) {

@@ -5,10 +5,14 @@ words:
   era: {one: ballot, many: ballots, short: b, prose: word}
 messages:
   prepare: {sender: leader, receiver: participant, deed: "asks the other participants to vote: it has the first vote"}
-  prepared: {sender: participant, receiver: acceptor, deed: sends its vote to a majority of the acceptors}
+  prepared: {sender: participant, first-receiver: leader, receiver: acceptor, deed: sends its vote to a majority of the acceptors}
   inquiry: {receiver: acceptor, deed: "asks an acceptor how it has ended: it has waited too long"}
-  phase 1a: {receiver: acceptor}
-  phase 2b: {deed: reports that it has accepted a value for each participant}
+  phase 1a: {word: "1a: votes?", receiver: acceptor}
+  phase 1b: "1b: votes"
+  phase 2a: "2a: accept"
+  phase 2b: {word: "2b: done", deed: reports that it has accepted a value for each participant}
+  commit: {receiver: participant}
+  abort: {receiver: participant}
 capabilities: {election: false, log: false}
 strip: none
 milestones:
@@ -56,6 +60,8 @@ rules:
 principles:
   steps:
     takes-over: Any acceptor can finish with a higher ballot, as long as a majority of them answers.
-    terminates: It goes by the votes that a majority of the acceptors have; one that they all lack counts as no.
+    terminates: It goes by the votes that a majority of acceptors have. A vote that none of them has is a no.
+  losses:
+    prepared: The leader, an acceptor too, calls for the votes once it has the first, and a commit takes all.
   sendings:
     prepared: Each vote is decided by its own instance of Paxos among the acceptors.

@@ -50,7 +50,8 @@ rules:
   - no violation recorded
 principles:
   write: A key has N copies, and a write waits for W answers.
-  read: A read waits for R answers. With R + W > N and no stand-ins, its quorum meets that of any write.
+  read: A read waits for R answers. It is sure to meet a write only if R + W > N, without stand-ins.
+  refusal: "A write that misses its quorum is not undone: a copy that it has reached keeps it."
   siblings: A write replaces only what its coordinator has seen. Other values stay, for a client to merge.
   steps:
     sloppy: Stand-ins count towards a quorum, so two quorums need no longer meet.

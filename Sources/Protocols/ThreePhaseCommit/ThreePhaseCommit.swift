@@ -193,12 +193,18 @@ struct ThreePhaseCommit: Deciding {
       } else if answered.count == nodeCount, nodeCount > 1 {
         turn.recordMilestone("third-phase", "commits only once all know that all have voted yes")
       } else if nodeCount > 1 {
-        turn.recordMilestone(
-          "hurries", "commits without \(nodeCount - answered.count) of the acks: it takes silence for a crash")
+        recordHurry(&turn)
       }
       announce(.committed, &turn)
     case nil: break
     }
+  }
+
+  private func recordHurry(_ turn: inout Turn<Message, Timer>) {
+    let silent = (0..<nodeCount).map { NodeID($0) }.filter { !answered.contains($0) }
+    let one = silent.count == 1 ? silent[0] : nil
+    let acks = one.map { "\(turn.name($0))’s ack" } ?? (answered.count == 1 ? "any ack" : "\(silent.count) of the acks")
+    turn.recordMilestone("hurries", "commits without \(acks): it takes silence for a crash", peer: one)
   }
 
   private func recordRound(_ deed: String, _ turn: inout Turn<Message, Timer>) {

@@ -31,7 +31,7 @@ milestones:
   chosen: {marked: false}
   rejoins: {marked: false}
   asks-again: {marked: false}
-  established: {word: established, tells: calm, establishes: true}
+  established: {word: "established: can commit", tells: calm, establishes: true}
 reasons:
   has-found-a-leader: "has found {a leader}"
   promises-the-epoch-of: "a new {era}"
