@@ -38,12 +38,30 @@ extension RunFacts {
       }
       types.insert(sent.type)
       last = event
-      let isRepeat = timeline.events.prefix { $0.time < event.time }.contains { earlier in
-        guard earlier.kind == .send, earlier.node == event.node else { return false }
-        let other = message(earlier.message)
-        return other.type == sent.type && other.detail == sent.detail && other.term == sent.term
-      }
-      return Sending(node: event.node, at: event.time, type: sent.type, isRepeat: isRepeat)
+      return sending(in: event)
     }
+  }
+
+  /// The last such messages of a node before it suspects another, where they leave as the timer is set on whose expiry it does. O(events).
+  package func sending(before suspicion: Detection) -> Sending? {
+    let own = events(from: begin, to: suspicion.at).filter { $0.node == suspicion.node }
+    guard let expiry = own.last(where: { $0.kind == .timer && $0.phase == .fired && $0.time == suspicion.at }),
+      let set = own.last(where: {
+        $0.kind == .timer && $0.phase == .set && $0.label == expiry.label && $0.time < expiry.time
+      })
+    else { return nil }
+    return own.first {
+      $0.kind == .send && $0.time == set.time && dialect.deed(ofType: text(message($0.message).type)) != nil
+    }.map(sending(in:))
+  }
+
+  private func sending(in event: Event) -> Sending {
+    let sent = message(event.message)
+    let isRepeat = timeline.events.prefix { $0.time < event.time }.contains { earlier in
+      guard earlier.kind == .send, earlier.node == event.node else { return false }
+      let other = message(earlier.message)
+      return other.type == sent.type && other.detail == sent.detail && other.term == sent.term
+    }
+    return Sending(node: event.node, at: event.time, type: sent.type, isRepeat: isRepeat)
   }
 }

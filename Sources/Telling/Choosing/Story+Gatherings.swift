@@ -10,11 +10,13 @@ extension Story {
 
   /// What messages are for, where the dialect says so and no other remark tells of their step: so many that remarks stand at six instants at most.
   func sendingRemarks(beside told: [Draft]) -> [Draft] {
-    let room = min(6 - Set(told.map(\.at)).count, Self.remarkCount - told.count)
+    // The heal of a case is told with its sequel.
+    let room = min((followedSuspect == nil ? 6 : 7) - Set(told.map(\.at)).count, Self.remarkCount - told.count)
     guard room > 0, needsExplaining else { return [] }
     let explained = told.compactMap { ($0.sentence as? Gathers)?.gathering.next }
     var steps = told.filter { !($0.sentence is ComesBack) }.map { (node: $0.node, at: $0.at) }
-    return facts.sendings.filter { sending in
+    let sendings = suspicionOfCase.map { [facts.sending(before: $0)].compactMap(\.self) } ?? facts.sendings
+    return sendings.filter { sending in
       guard !explained.contains(sending.type), !steps.contains(where: { $0 == (sending.node, sending.at) }) else {
         return false
       }

@@ -70,13 +70,15 @@ extension Story {
     return ReadsSiblings(read: read, answer: answer, first: own[0], second: own[1])
   }
 
-  /// The first read that finds what only a refused one has written.
+  /// The first read that finds what only a refused one has written, be it beside another value.
   private func readOfRefused() -> ReadsRefused? {
     facts.requests.lazy.compactMap { read -> ReadsRefused? in
       guard read.succeeded, words.isRead(read), read.key != nil, let found = read.answered else {
         return nil
       }
-      let writes = facts.requests.filter { $0.key == read.key && $0.value.map(words.text) == words.text(read.answer) }
+      let siblings = readsSiblings(read).map { [$0.first, $0.second].filter(\.isRefused) }
+      let writes =
+        siblings ?? facts.requests.filter { $0.key == read.key && $0.value.map(words.text) == words.text(read.answer) }
       guard writes.count == 1, words.isWrite(writes[0]), writes[0].isRefused,
         !writes[0].foundNodeDown, writes[0].attempts.count == 1, let refusal = writes[0].answered, refusal.at < found.at
       else { return nil }

@@ -69,7 +69,14 @@ extension Story {
     let keepsSome = [cut.stretch.from, new.stretch.from].allSatisfy { instant in
       facts.reach(of: old.node, at: instant).contains { !cut.sides.joined().contains($0) }
     }
-    return RivalElected(old: old, new: new, cut: cut, isPartial: cut.provenance == .logged && keepsSome)
+    let stop = facts.unwritable.first { stop in
+      isAboutIncidents && !facts.isImported && !stop.isOpen && stop.from == cut.stretch.from
+        && new.stretch.from < stop.to && stop.to < new.stretch.to
+        && facts.writable.contains { $0.stretch.from == stop.to && $0.term == new.term }
+    }
+    return RivalElected(
+      old: old, new: new, cut: cut, isPartial: cut.provenance == .logged && keepsSome,
+      stop: stop.map { Vacancy($0, isOfWrites: true) })
   }
 
   /// No node reached a majority, whoever held itself to be the leader.

@@ -178,9 +178,12 @@ extension Story {
     return (round.count > 3 ? round.prefix(1) + round.suffix(1) : milestones.prefix(3)).map { TakesStep(milestone: $0) }
   }
 
-  /// A few of each kind; of a case that is followed, one.
+  /// A few of each kind. Of a case that is followed, one of each that may head it, and one of the kind with which it ends: ribbons show the others.
   func milestoneRemarks() -> [Draft] {
-    let told = milestonesToTell.filter { tells($0) != .never && namesOnlyShown($0) }
+    var told = milestonesToTell.filter { tells($0) != .never && namesOnlyShown($0) }
+    if followedSuspect != nil {
+      told = told.filter { [last = told.last] in tells($0) == .headline || $0.rank == last?.rank }
+    }
     let kinds = Dictionary(grouping: told, by: \.rank).sorted { $0.key < $1.key }
     let most = followedSuspect == nil ? Int.max : 1
     return kinds.flatMap { rank, milestones in

@@ -140,10 +140,13 @@ extension Story {
   /// Where a leader keeps its majority through the only fault, a cut, and a node from behind that deposes it afterwards.
   private func deposedFromBehindCut() -> LeaderDeposed? {
     guard hasFewIncidents, facts.faults.count == 1, let division = episodes.divisions.first, division.reachesMajority,
-      facts.supermajority == nil, let lesson = deposedLeader() as? LeaderDeposed, lesson.leadership == division.leader,
-      division.cut.stretch.to <= lesson.leadership.stretch.to,
-      division.cut.separates(lesson.leadership.node, from: lesson.message.source)
+      facts.supermajority == nil, var lesson = deposedLeader() as? LeaderDeposed, lesson.leadership == division.leader,
+      division.cut.stretch.to <= lesson.leadership.stretch.to
     else { return nil }
+    if isDeposed(lesson.leadership, by: lesson.message, fromBehind: division.cut) { lesson.cut = division.cut }
+    guard lesson.cut != nil || division.cut.separates(lesson.leadership.node, from: lesson.message.source) else {
+      return nil
+    }
     return lesson
   }
 

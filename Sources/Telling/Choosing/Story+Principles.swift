@@ -40,10 +40,16 @@ extension Story {
       return .step(facts.dialect.milestones[step.rank].code)
     }
     if let type = (remark as? Sends)?.sending.type { return .sending(facts.text(type)) }
+    if let type = (remark as? MessageLost)?.message.type { return .loss(facts.text(type)) }
     if let type = (remark as? Gathers)?.gathering.type { return .count(facts.text(type)) }
     if let answer = remark as? Answers, answer.request.succeeded {
       if readsSiblings(answer.request) != nil { return .moment(.siblings) }
       return .moment(facts.isRead(answer.request) ? .read : .write)
+    }
+    if let answer = remark as? Answers, words.isWrite(answer.request), answer.request.at < answer.answer.at,
+      answer.request.attempts.count == 1, answer.request.isRefused, !answer.request.foundNodeDown
+    {
+      return .moment(.refusal)
     }
     // A leader that could commit no more is missed already.
     if let outage = (remark as? GoesDown)?.outage, outage.ledTerm != nil,

@@ -36,7 +36,8 @@ struct Story {
   /// their events.
   func remarks(under headline: any Sentence) -> [Draft] {
     if let chronicle = episodes.chronicle { return remarks(in: chronicle) }
-    let usual = weighedByIncidents(withWakingToldOnce(withIsolationsToldOnce(withLikesToldOnce(allRemarks()))))
+    let once = withWakingToldOnce(withIsolationsToldOnce(withLikesToldOnce(allRemarks())))
+    let usual = withHealToldBySequel(weighedByIncidents(once))
     let all = usual + remarks(onWaitOf: headline) + verdicts(in: headline).filter { !usual.contains(where: $0.isLike) }
     // Where a headline picks one of several incidents, a picture has to know which, however few the remarks are.
     let picks =

@@ -296,7 +296,7 @@ struct Wins: RemarkOnMessage {
   private func price(of standstill: Vacancy) -> String {
     let length = Wording.length(of: standstill.stretch)
     return standstill.stretch.to > victory.at
-      ? ". Writes resume after a stop of \(length)." : ", after \(length) without writes."
+      ? ". Writes resume later, after a stop of \(length)." : ", after \(length) without writes."
   }
 }
 

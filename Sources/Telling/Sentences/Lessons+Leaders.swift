@@ -88,6 +88,8 @@ struct RivalElected: Headline {
   let cut: Cut
   /// Whether the old one still reaches a node that is on no side of the cut.
   let isPartial: Bool
+  /// The time without writes from the cut on, where the new leader cannot commit at once: that is the length that the strip has.
+  let stop: Vacancy?
 
   func wordings(in words: Wording) -> [String] {
     let (one, other) = (words.name(old.node), words.name(new.node))
@@ -102,6 +104,13 @@ struct RivalElected: Headline {
       ]
     }
     guard isLogged else { return ["\(one) appears cut off; \(other) takes over\(words.era("in", new.term))"] }
+    if let length = stop.map({ Wording.length(of: $0.stretch) }) {
+      return [
+        "\(one) is \(parted); no writes for \(length), until \(other) can commit",
+        "\(one) is \(parted); \(other) can commit \(length) later",
+        "The \(words.leader.one) is \(parted); writes stop for \(length)",
+      ]
+    }
     let gap = Wording.length(cut.stretch.start, new.stretch.start)
     return [
       "\(one) is \(parted); \(gap) later \(other) \(words.lead.one)",
@@ -193,7 +202,7 @@ struct LeadsThroughCuts: Headline {
   }
 }
 
-/// "Three lost heartbeats cost A the lead", "C’s higher term deposes A."
+/// "Three lost heartbeats cost A the lead", "C’s higher term deposes A", "C comes back with a higher view and deposes A."
 struct LeaderDeposed: Headline {
   let leadership: Leadership
   /// The election that brought the higher term into the world, where the sender only passed it on.
@@ -202,9 +211,19 @@ struct LeaderDeposed: Headline {
   let message: Message
   /// Heartbeats that its sender had missed before it stood; nil where that is not why.
   let missed: Count?
+  /// That behind which its sender has raised its term, or else the only node there.
+  var cut: Cut?
 
   func wordings(in words: Wording) -> [String] {
     let name = words.name(leadership.node)
+    if let cut {
+      let beyond = cut.sides.joined().filter { cut.separates($0, from: leadership.node) }
+      let back = beyond.contains(message.source) ? message.source : beyond[0]
+      return [
+        "\(words.name(back)) comes back with a higher \(words.era.one) and deposes \(name)",
+        "A node comes back with a higher \(words.era.one) and deposes the \(words.leader.one)",
+      ]
+    }
     if let missed = missed?.number {
       let heartbeats = Wording.capitalised(Wording.count(missed, words.heartbeat, kind: "lost"))
       return ["\(heartbeats) \(missed == 1 ? "costs" : "cost") \(name) the lead"]

@@ -7,6 +7,8 @@ struct TakesStep: Headline, Remark {
   let milestone: Milestone
   /// The steps of other nodes that follow it in the very same words.
   var alike: [Milestone] = []
+  /// The cut whose end has made it possible.
+  var heal: Cut?
 
   private func parts(_ words: Wording) -> (deed: String, rest: String) {
     let text = words.longValues.evenlyAbridged(words.text(milestone.text))
@@ -28,7 +30,8 @@ struct TakesStep: Headline, Remark {
 
   func told(in words: Wording) -> Prose {
     let (deed, rest) = parts(words)
-    return say("", deed, likewise(words) + rest + ".")
+    let since = heal.map { ", \(Wording.delay(Stretch(from: $0.stretch.to, to: milestone.at))) after the heal" }
+    return say("", deed, (since ?? "") + likewise(words) + rest + ".")
   }
 
   /// ", as does B", ", as do five more within 12 ms".
