@@ -43,7 +43,7 @@ struct OpinionTests: SpaceTimeCases {
       let scene = try scene(ownRun(of: "swim", seed: seed, seconds: seconds, Self.cut))
       #expect(Set(ribbons(in: scene)).isSuperset(of: ["suspects etcd-2", "holds etcd-2 dead"]), "seed \(seed)")
       #expect(!ribbons(in: scene).contains { $0.contains(/etcd-[^2]|up to/) }, "seed \(seed)")
-      #expect(text(.legendText, in: scene).contains("suspected too"), "seed \(seed)")
+      #expect(text(.legendText, in: scene).contains("more suspected node"), "seed \(seed)")
       expectTruth(of: scene, "seed \(seed)")
     }
   }
@@ -63,7 +63,7 @@ struct OpinionTests: SpaceTimeCases {
     for seed in Self.seeds {
       let caption = Caption(of: RunFacts(of: try ownRun(of: "swim", seed: seed, seconds: 4, Self.cut), in: library))
       #expect(caption.headline.contains("declares etcd-2 dead"), "seed \(seed): \(caption.headline)")
-      let steps = caption.callouts.map(\.text.plain).filter { !$0.contains(/^(The cut|Healed)/) }
+      let steps = caption.callouts.map(\.text.plain).filter { !$0.contains(/^(The cut|Healed)|asks others to ping/) }
       #expect(steps.allSatisfy { $0.contains("etcd-2") }, "seed \(seed): \(steps)")
       #expect(steps.first?.contains("suspects etcd-2") == true, "seed \(seed): \(steps)")
       #expect(steps.contains { $0.contains("refutes") }, "seed \(seed): \(steps)")

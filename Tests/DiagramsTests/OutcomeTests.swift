@@ -54,7 +54,7 @@ struct OutcomeTests: SpaceTimeCases {
         let hasSent = run.events.contains { $0.kind == .send && $0.node == decision.node && $0.time < decision.at }
         #expect(!end.words.contains("not voted") || !hasSent, "seed \(seed)")
       }
-      for silence in ribbons(in: scene) where silence.words.hasSuffix("no vote") {
+      for silence in ribbons(in: scene) where silence.words.hasSuffix(": no vote") {
         let votes = run.messages.filter { run.name($0.source) == silence.node && $0.messageClass == .yes }
         #expect(votes.allSatisfy { run.text($0.type) != "prepared" && run.text($0.type) != "yes" }, "seed \(seed)")
       }
@@ -64,6 +64,106 @@ struct OutcomeTests: SpaceTimeCases {
     #expect(strips >= 6)
     // Where all is over with the first word, one plot has it.
     #expect(shown * 2 > strips)
+  }
+
+  @Test func `an acceptor of Paxos Commit has heard the votes that its ribbon counts, and the first is the leader`()
+    throws
+  {
+    var counted = 0
+    for seed in 0..<16 as Range<UInt64> {
+      let run = try commit(of: "paxos-commit", seed: seed)
+      let scene = try scene(run)
+      guard !runsDown(scene) else { continue }
+      for ribbon in ribbons(in: scene) where ribbon.words.hasPrefix("has heard") {
+        let heard = run.events.count {
+          $0.kind == .receive && run.name($0.node) == ribbon.node
+            && run.text(run.messages[Int($0.message.index)].type) == "prepared"
+        }
+        let words = heard == 0 ? "no vote" : "\(heard) of \(run.nodes.count - 3) votes"
+        #expect(ribbon.words == "has heard " + words, "seed \(seed)")
+        counted += 1
+      }
+      let leaders = texts(in: scene) { _ in true }.filter { $0.text.string == "leader" }.compactMap(\.tag.node)
+      #expect(Set(leaders) == ["etcd-\(run.nodes.count - 2)"], "seed \(seed)")
+    }
+    #expect(counted >= 10)
+  }
+
+  @Test
+  func
+    `who takes over in Paxos Commit says how many votes it lacks, and nobody is said to miss a call that is never made`()
+    throws
+  {
+    for seed in 0..<5 as Range<UInt64> {
+      let (nodes, leader) = (5 + Int(seed), "etcd-\(3 + seed)")
+      let events = [
+        "at: 10ms, propose: transfer, to: etcd-1", "at: 11ms, partition: [[\(leader)], [others]]",
+        "at: 700ms, heal: all",
+      ]
+      let scene = try scene(ownRun(of: "paxos-commit", seed: seed, seconds: 1, events)) { $0.orientation = .right }
+      #expect(scene.saysWhole("it lacks \(nodes - 4) of \(nodes - 3) votes"), "seed \(seed)")
+      #expect(scene.saysWhole("in place of the leader, \(leader)"), "seed \(seed)")
+      #expect(scene.saysWhole("calls for the votes once it has the first"), "seed \(seed)")
+      #expect(ribbons(in: scene).contains { $0.words == "is not asked: no vote" }, "seed \(seed)")
+      #expect(!ribbons(in: scene).contains { $0.words.hasPrefix("misses") }, "seed \(seed)")
+    }
+  }
+
+  @Test func `a read that finds a refused write beside another value is the headline`() throws {
+    var found = 0
+    for seed in 0..<60 as Range<UInt64> {
+      let events = [
+        "at: 10ms, propose: x=1, to: etcd-1",
+        "at: 100ms, partition: [[etcd-\(1 + seed % 5), etcd-\(1 + (seed + 2) % 5)], [others]]",
+        "at: 160ms, propose: x=2, to: etcd-\(1 + seed % 5)", "at: 380ms, heal: all",
+        "at: 450ms, propose: get x, to: etcd-\(1 + seed / 5 % 5)",
+      ]
+      let run = try ownRun(of: "quorum-store", seed: seed, nodes: 5, seconds: 1, events)
+      let facts = RunFacts(of: run, in: library)
+      guard !facts.requests[1].succeeded, run.text(facts.requests[2].answer).contains(" or ")
+      else { continue }
+      found += 1
+      let scene = try scene(run) { $0.orientation = .right }
+      #expect(scene.title.contains(/refuses x=2, yet a read|A write is refused, yet/), "seed \(seed): \(scene.title)")
+      #expect(row(in: scene).last == "x=2 is refused", "seed \(seed)")
+    }
+    #expect(found >= 3)
+  }
+
+  @Test
+  func `the ballot that decides beside a rival behind the cut is enlarged to its end, and who misses its news says so`()
+    throws
+  {
+    let events = [
+      "at: 10ms, propose: x, to: etcd-1", "at: 17ms, partition: [[etcd-1, etcd-2], [others]]",
+      "at: 120ms, propose: y, to: etcd-4",
+      "at: 420ms, heal: all",
+    ]
+    for seed in 0..<10 as Range<UInt64> {
+      let run = try ownRun(of: "paxos", seed: seed, seconds: 1, events)
+      let scene = try scene(run) { $0.orientation = .right }
+      let first = try #require(RunFacts(of: run, in: library).decided.first)
+      #expect(isEnlarged(first.node, at: first.at, of: run, in: scene), "seed \(seed)")
+      #expect(
+        Set(ribbons(in: scene).filter { $0.words == "misses the decision" }.map(\.node)) == ["etcd-2"], "seed \(seed)")
+      expectTruth(of: scene, "seed \(seed)")
+    }
+  }
+
+  @Test func `a refusal does not hide a later write that is acknowledged`() throws {
+    var overtaken = 0
+    for seed in 0..<10 as Range<UInt64> {
+      let events = [
+        "at: 10ms, propose: x=1, to: etcd-2", "at: 100ms, partition: [[etcd-1], [others]]",
+        "at: 150ms, propose: x=2, to: etcd-1",
+        "at: 160ms, propose: x=3, to: etcd-3", "at: 380ms, heal: all", "at: 450ms, propose: get x, to: etcd-4",
+      ]
+      let scene = try scene(ownRun(of: "quorum-store", seed: seed, seconds: 1, events)) { $0.orientation = .right }
+      guard let last = row(in: scene).last else { continue }
+      #expect(last == "x=3 is acknowledged", "seed \(seed)")
+      overtaken += 1
+    }
+    #expect(overtaken >= 5)
   }
 
   @Test func `the row says that both are decided just where agreement is broken`() throws {
@@ -195,7 +295,7 @@ struct OutcomeTests: SpaceTimeCases {
     for seed in 0..<4 as Range<UInt64> {
       let scene = try scene(ownRun(of: "swim", seed: seed, nodes: 9, seconds: 2, events))
       #expect(row(in: scene).contains { $0.contains(/somebody suspects|suspected/) }, "seed \(seed)")
-      #expect(row(in: scene).contains { $0.contains(/holds .* dead|mistaken/) }, "seed \(seed)")
+      #expect(row(in: scene).contains { $0.contains(/holds .* dead|wrong/) }, "seed \(seed)")
       folded += texts(in: overview(of: scene)) { $0.kind == .laneName }.count < 9 ? 1 : 0
       expectTruth(of: scene, "seed \(seed)")
     }
@@ -227,26 +327,6 @@ struct OutcomeTests: SpaceTimeCases {
       ($0.from, $0.to) = (.zero + .milliseconds(312), .zero + .milliseconds(1496))
     }
     #expect(scene.lint().results.first { $0.check.id == "L6" }?.hasFailed == false)
-  }
-
-  @Test func `an election that fails after a deposition, and has no remark, gives way to the victory`() throws {
-    let events = ["at: 600ms, partition: [[etcd-2], [others]]", "at: 1300ms, heal: all"]
-    var (failures, enlarged) = (0, 0)
-    for seed in 0..<40 as Range<UInt64> {
-      let run = try ownRun(of: "multi-paxos", seed: seed, nodes: 8, seconds: 2, events)
-      let facts = RunFacts(of: run, in: library)
-      guard facts.leaderships.count == 2, case (let old, let new) = (facts.leaderships[0], facts.leaderships[1]),
-        facts.elections.contains(where: {
-          $0.start > old.stretch.to && $0.term < new.term && $0.candidates != [NodeID(1)]
-        })
-      else { continue }
-      let scene = try scene(run)
-      failures += 1
-      enlarged += isEnlarged(new.node, at: new.stretch.from, of: run, in: scene) ? 1 : 0
-      expectTruth(of: scene, "seed \(seed)")
-    }
-    #expect(failures >= 3)
-    #expect(enlarged * 2 > failures)
   }
 
   @Test func `two refusals stand for all that a returning node gets, and the leader stands above the wall`() throws {

@@ -37,9 +37,7 @@ struct LongChain {
       }
     }
     // Hearsay may go back to another suspicion than that of which a remark tells.
-    if let root = lines.first?.departure, !steps.contains(root),
-      story.facts.detections.contains(where: { $0.node == root.node && $0.at == root.at })
-    {
+    if let root = lines.first?.departure, !steps.contains(root), story.isSuspicion(root) {
       (steps, lines) = (steps + [root], lines + chains.chain(to: root).filter { !lines.contains($0) })
     }
     let timeouts = steps.flatMap(story.timeouts(before:))

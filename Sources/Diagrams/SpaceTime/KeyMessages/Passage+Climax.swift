@@ -16,7 +16,11 @@ extension Passage {
     // A remark on all nodes stands at whichever of them is last.
     let told = story.toldByWeight.filter { $0.at >= onset && $0.node != nil }.compactMap(chains.step)
     let word = story.facts.decided.map { NodeStep(node: $0.node, at: $0.at) }.filter(story.isWordOfManager)
-    let steps = told.filter { $0.at == story.caption.focus } + word + told
+    // Where nobody has to take over, no remark tells how those behind the cut come to know.
+    let late =
+      told.contains(where: story.isDecidedBeforeCut)
+      ? story.arrows.filter(story.bringsLateDecision).min { $0.end < $1.end }?.arrival : nil
+    let steps = told.filter { $0.at == story.caption.focus } + word + told + [late].compactMap(\.self)
     let tales = steps.map { Tale(of: $0, since: onset, chains) }
     guard var climax = tales.first(where: { $0.isHeard && $0.arrived > 2 }) ?? tales.first(where: \.isHeard) else {
       return nil
@@ -31,8 +35,12 @@ extension Passage {
       // That a wait of two phases ends while the cut lasts, no overview explains.
       let endsWait =
         story.hasTwoPhases && tale.isHeard && before.tears < 2 && story.facts.cuts[0].stretch.to >= tale.steps[0].at
-      let tears = hasRoom && isAwaited ? 2 : hasRoom && tale.isHeard || endsWait ? 1 : 0
-      if after.toScale <= reachOfClimax.whole, after.tears <= before.tears + tears { climax = both }
+      // Nor how a node that has missed the decision comes by it.
+      let catchesUp = !story.hasTwoPhases && before.tears < 2 && tale.arrows.contains(where: story.bringsLateDecision)
+      let tears = hasRoom && isAwaited ? 2 : hasRoom && tale.isHeard || endsWait || catchesUp ? 1 : 0
+      if after.toScale <= reachOfClimax.whole + (catchesUp ? 2 : 0), after.tears <= before.tears + tears {
+        climax = both
+      }
     }
     let spans = climax.spans
     return Passage(
@@ -79,9 +87,11 @@ extension Passage {
         return round(from: line.departure).filter { isWhole || $0.isLost && !$0.isAnswer }
       }
       let own = chain + (asked + [step]).flatMap(round) + fans
-      // A manager goes by all votes.
+      // A manager goes by all votes; and what the cut has not touched is one routine.
       let votes = story.arrows.filter {
-        story.isWordOfManager(step) && $0.start < step.at && [$0.source, $0.target].contains(step.node)
+        $0.start < step.at
+          && (story.isWordOfManager(step) && [$0.source, $0.target].contains(step.node)
+            || story.isDecidedBeforeCut(in: step))
       }
       let recent = own.filter { $0.end >= earliest }
       // The last answer of an earlier round would seem to be all that it takes.
@@ -89,7 +99,7 @@ extension Passage {
         !$0.isAnswer || $0.end > onset || causality.cause(of: $0).map(recent.contains) != false
       }
       steps = [step]
-      arrows = Set((whole + votes).filter { !$0.isDuplicate && story.contains($0.end) })
+      arrows = Set((whole + votes).filter { !$0.isDuplicate && story.contains($0.end) && !story.isEchoOfDecision($0) })
     }
 
     var arrived: Int { arrows.count { !$0.isLost } }
@@ -137,6 +147,26 @@ extension Passage {
 }
 
 extension DrawnRun {
+  /// Whether a node decides on it after the heal, and after others: it comes from beyond the cut.
+  fileprivate func bringsLateDecision(_ answer: Arrow) -> Bool {
+    answer.start > facts.cuts[0].stretch.to && facts.cuts[0].separates(answer.source, from: answer.target)
+      && facts.decided.dropFirst().contains { $0.node == answer.target && $0.at == answer.end }
+  }
+
+  /// Whether a node that decides late says so to one that has decided before it.
+  fileprivate func isEchoOfDecision(_ line: Arrow) -> Bool {
+    line.messageClass == .other && !line.isLost && facts.decidedFirst(by: line.source) == line.start
+      && facts.decidedFirst(by: line.target) ?? .never < line.start && facts.decisions.count == 1
+  }
+
+  /// Whether the first decision is taken in that step, within a few latencies of the request, and its news is the first that the cut stops.
+  fileprivate func isDecidedBeforeCut(in step: NodeStep) -> Bool {
+    guard !hasTwoPhases, let first = facts.decided.first, (first.node, first.at) == (step.node, step.at),
+      let asked = facts.requests.first?.at
+    else { return false }
+    return step.at - asked < typicalLatency * 7 && arrows.first(where: \.isLost)?.departure == step
+  }
+
   /// Whether the manager of two phases decides in that step.
   fileprivate func isWordOfManager(_ step: NodeStep) -> Bool {
     step.node == facts.transaction?.manager && facts.decided.contains { $0.node == step.node && $0.at == step.at }

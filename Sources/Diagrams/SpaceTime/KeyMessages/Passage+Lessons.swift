@@ -131,23 +131,79 @@ extension Passage {
     return passage
   }
 
-  /// Where it goes on from a deposition to an election that fails and has no remark: the deposition alone, and the votes of the next victory.
-  func depositionAndVictory(of gist: Gist, in overview: Overview) -> (Passage, Passage)? {
-    let story = overview.story
-    guard story.mayRearrange, story.facts.faults.count == 1,
-      let failed = arrows.first(where: { $0.messageClass == .ask })?.start,
-      case let deposition = arrows.filter({ $0.start < failed }), deposition.contains(where: story.endsLead),
-      !overview.callouts.contains(where: { failed <= $0.at && $0.at <= window.to }),
-      let victory = story.facts.leaderships.map(\.stretch.from).first(where: { $0 > failed }), victory > window.to,
-      let votes = gist.exchanges.first(where: { $0.arrows.contains { $0.messageClass == .yes && $0.end == victory } })
+  /// Where nodes look for a leader and it ends with the victory: without the promises that come too late for that, and without how their senders
+  /// have joined, unless the candidate has counted that to begin.
+  func withoutLatePromises(in story: DrawnRun) -> Passage {
+    let causality = Causality(story)
+    guard story.mayRearrange, LeaderSearch(in: story, causality) != nil,
+      !arrows.contains(where: { $0.messageClass == .ok }),
+      let lead = story.facts.leaderships.last(where: { window.contains($0.stretch.from) })
+    else { return self }
+    let late = arrows.filter {
+      ($0.messageClass, $0.target, $0.fate) == (.yes, lead.node, .received) && $0.end > lead.stretch.from
+    }
+    let lines = late.flatMap { promise -> [Arrow] in
+      guard let request = causality.cause(of: promise) else { return [] }
+      let word = causality.cause(of: request).flatMap {
+        $0.source == request.target && !causality.changesReceiver($0) ? $0 : nil
+      }
+      return word.map { [$0, request, promise] } ?? [promise]
+    }
+    var passage = self
+    passage.arrows.removeAll(where: lines.contains)
+    return passage
+  }
+
+  /// How a node from behind the only cut deposes the leader that has outlasted it, and the votes that elect the next; without the tries in between.
+  static func comeback(in story: DrawnRun) -> Passage? {
+    guard let cut = story.cutOfLoneLeader, story.dialect.capabilities.hasVotes, !story.keepsEnds,
+      let place = story.facts.leaderships.lastIndex(where: { $0.stretch.holds(at: cut.stretch.from) }),
+      case let old = story.facts.leaderships[place], old.isDeposed, old.staleFrom == nil,
+      place + 2 == story.facts.leaderships.count, case let new = story.facts.leaderships[place + 1],
+      old.stretch.to <= new.stretch.from, story.contains(new.stretch.from),
+      !story.arrows.contains(where: \.isLostByChance)
     else { return nil }
-    let counted = votes.arrows.filter { $0.end <= victory && !$0.isLost }
-    guard let asked = counted.first?.start else { return nil }
-    return (
-      Passage(
-        window: ZoomWindow(from: window.from, to: deposition.map(\.end).reduce(window.from, max)), arrows: deposition),
-      Passage(window: ZoomWindow(from: asked, to: victory), arrows: counted).withoutUnanswered(in: story)
-    )
+    let lines = story.messages(electing: new, after: [old])
+    guard lines.contains(where: { story.endsLead($0) && cut.separates($0.source, from: $0.target) }),
+      lines[0].end > cut.stretch.to
+    else { return nil }
+    let nodes = Set(lines.flatMap { [$0.source, $0.target] })
+    let round = story.arrows.filter {
+      $0.start == new.stretch.from && story.isGreeting($0) && nodes.contains($0.target) && story.contains($0.end)
+    }
+    // What it proposes again is another story.
+    let news = round.contains(where: \.detail.isEmpty) ? round.filter(\.detail.isEmpty) : round
+    let end = news.map(\.end).reduce(new.stretch.from, max)
+    return Passage(window: ZoomWindow(from: lines[0].start, to: end), arrows: lines + news)
+      .without(Set(story.nodes).subtracting(nodes))
+  }
+
+  /// Of a ``comeback(in:)``: the deposition and the election, where something happens on its lanes in between that one tear would hide.
+  func halves(in story: DrawnRun) -> (Passage, Passage)? {
+    guard
+      let asked = arrows.first(where: { $0.messageClass == .ask && $0.term == story.facts.leaderships.last?.term })?
+        .start,
+      let deposed = arrows.filter({ $0.start < asked }).map(\.end).max(), deposed < asked,
+      story.localEvents.contains(where: {
+        deposed < $1.time && $1.time < asked && $1.kind == .state && !absent.contains($1.node)
+      })
+    else { return nil }
+    var (first, second) = (self, self)
+    (first.window.to, first.arrows) = (deposed, arrows.filter { $0.start < asked })
+    (second.window.from, second.arrows) = (asked, arrows.filter { $0.start >= asked })
+    return (first, second)
+  }
+
+  /// Whether a remark in it tells of a request that two nodes at least refuse, and none grants.
+  func tellsOfRebuff(in overview: Overview) -> Bool {
+    let causality = Causality(overview.story)
+    let rounds = Dictionary(grouping: arrows.filter { $0.messageClass == .ask }, by: \.departure)
+    return rounds.contains { step, asks in
+      let answers = arrows.filter { $0.isAnswer && causality.cause(of: $0).map(asks.contains) == true }
+      let instants = answers.map(\.end) + [step.at]
+      return answers.count > 1 && answers.allSatisfy { $0.messageClass == .no }
+        && overview.callouts.contains { $0.node == step.node && instants.contains($0.at) }
+    }
   }
 
   /// Both phases of a transaction whose manager is down between them, without what the others ask each other meanwhile.

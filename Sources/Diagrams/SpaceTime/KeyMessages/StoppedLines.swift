@@ -53,11 +53,11 @@ struct StoppedLines {
   /// In pixels: crosses that are closer together are a fringe.
   private static let apart = 16.0
 
-  /// Of each step of each ballot, the shortest line, if it passes two lanes at most.
+  /// Of each step of each ballot, the shortest line, if it passes two lanes at most, or three beside ribbons of outcomes.
   /// That these die is why a proposer has no quorum, or why others do not hear of its decision.
   var firstOfBallots: [Arrow] {
     guard story.dialect.capabilities.has(.decree) else { return [] }
-    let short = atWalls.filter { (1...3).contains(length(of: $0)) }
+    let short = atWalls.filter { (1...(story.showsOutcomes ? 4 : 3)).contains(length(of: $0)) }
     return short.filter { line in
       line == short.filter { $0.type == line.type && $0.term == line.term }.min { length(of: $0) < length(of: $1) }
     }

@@ -32,9 +32,12 @@ struct LaneTitle {
   /// By node, the first word that the dialect has for the senders or receivers of a type; none where all are called the same.
   private static func parts(in timeline: Timeline, _ dialect: Dialect) -> [NodeID: String] {
     var parts: [NodeID: String] = [:]
-    for row in dialect.messages where row.sender != nil || row.receiver != nil {
+    for row in dialect.messages where (row.sender ?? row.receiver ?? row.firstReceiver) != nil {
       let honest = timeline.messages.prefix(mostMessages).filter { $0.lie == nil }
       let types = Set(honest.map(\.type)).filter { row.name.matches(timeline.text($0)) }
+      if let first = honest.first(where: { types.contains($0.type) })?.target {
+        parts[first] = parts[first] ?? row.firstReceiver
+      }
       for message in honest where types.contains(message.type) {
         parts[message.source] = parts[message.source] ?? row.sender
         parts[message.target] = parts[message.target] ?? row.receiver

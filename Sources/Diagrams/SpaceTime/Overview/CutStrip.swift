@@ -53,7 +53,15 @@ struct CutStrip {
     let cut = story.facts.cuts[0].stretch
     let plain = remarks.filter { $0.principle == nil && !$0.tellsLoss }
     let minor = plain.filter { $0.at == cut.to && $0.node == nil } + plain.filter { $0.at < cut.from }.prefix(1)
-    let dropped = minor.prefix(max(remarks.count - mostRemarks, 0))
+    // That on a loss says that there is a cut, and two discs would crowd the end of the wall.
+    let isTold = remarks.contains { $0.tellsLoss && $0.at - cut.from < story.typicalLatency * 2 }
+    let start = plain.filter { isTold && $0.at == cut.from && $0.node == nil }
+    // How many more nodes break the rule, their ribbons show.
+    let echoes = plain.filter { remark in
+      remark.node == nil && story.facts.violations.dropFirst().contains { $0.at == remark.at }
+        && remark.at > story.facts.violations[0].at
+    }
+    let dropped = start + echoes + minor.prefix(max(remarks.count - start.count - echoes.count - mostRemarks, 0))
     return remarks.filter { !dropped.contains($0) }
   }
 
@@ -66,7 +74,7 @@ struct CutStrip {
     return overview.ordered(as: first.map(lanes.way) ?? 0 < 0 ? lanes.reversed() : lanes)
   }
 
-  /// The nodes on one side of the cut that decide after the same stages as another, and have no client, no remark and no part in one; none, or two at least.
+  /// The nodes on one side of the cut that decide or stay silent after the same stages as another, and have no client, no remark and no part in one; none, or two at least.
   private static func surplus(beside climax: Passage, in overview: Overview) -> Set<NodeID> {
     let story = overview.story
     let told =
@@ -75,7 +83,7 @@ struct CutStrip {
     let movers = climax.arrows.filter { told.contains($0.target) && causality.changesReceiver($0) }.map(\.source)
     let named = Set(told + movers + story.facts.requests.flatMap(\.attempts).map(\.node))
     // Who does not decide may be one of those whose answers are counted.
-    let deciders = story.facts.decided.map(\.node).filter(overview.order.contains)
+    let deciders = overview.order.filter { story.facts.decidedFirst(by: $0) != nil || story.staysSilent($0) }
     let ways = story.facts.cuts[0].sides.map { side -> [NodeID] in
       let kinds = Dictionary(grouping: side.filter(deciders.contains)) { node in
         [story.titles[node] ?? ""] + story.stages.filter { $0.node == node }.map(\.words[0])

@@ -26,8 +26,8 @@ struct EnlargedGist {
     }
     let commit = Passage.blockade(of: gist, in: plain.story) ?? Passage.transactionAtCut(of: gist, in: plain.story)
     guard let weightiest = (commit ?? ZoomWindow.passage(of: gist, in: plain))?.withCauseOfDecision(in: plain.story),
-      let enlarged = Self(aroundCut: weightiest, in: plain) ?? Self(afterHeal: weightiest, of: gist, in: plain)
-        ?? weightiest.depositionAndVictory(of: gist, in: plain).flatMap({ Self($0, beside: $1, in: plain) })
+      let enlarged = Self(aroundCut: weightiest, in: plain) ?? Self(ballotInPlaceOf: weightiest, of: gist, in: plain)
+        ?? Self(comebackInPlaceOf: weightiest, in: plain)
         ?? Self(weightiest, of: gist, in: plain)
     else { return nil }
     self = enlarged
@@ -65,40 +65,72 @@ struct EnlargedGist {
     (overview, bystanders, zooms) = (others?.0 ?? sides, others?.1, [zoom])
   }
 
-  /// Of one value that is decided, or adopted as the headline says, when the only cut is over: the whole ballot, with its proposer amid those who
-  /// answer, below an overview of the proposers and those beside the wall. Nil of any other run, among fewer than five nodes, and where a
-  /// ballot that fails behind the wall has room in the enlargement too.
-  private init?(afterHeal weightiest: Passage, of gist: Gist, in plain: Overview) {
+  /// Of one value and one cut: the whole ballot that decides it after the heal, beside the cut after a rival's, or that in which it is adopted as the
+  /// headline says; with its proposer amid those who answer, below an overview of the proposers and those beside the wall. Nil of any other run,
+  /// among fewer than five nodes, and where the `weightiest` passage is that ballot alone or has room for one that fails behind the wall too.
+  private init?(ballotInPlaceOf weightiest: Passage, of gist: Gist, in plain: Overview) {
     let (story, facts) = (plain.story, plain.story.facts)
     let adopter = story.told.first { $0.tellsAdoption && $0.at == story.caption.focus }?.node
     guard story.mayRearrange, !story.keepsEnds, story.dialect.capabilities.has(.decree), facts.faults.count == 1,
       let cut = facts.cuts.first, let decision = facts.decided.first(where: { $0.node == adopter ?? $0.node }),
-      adopter != nil || weightiest.window.contains(decision.at) && cut.stretch.to < weightiest.window.from,
-      !story.arrows.contains(where: \.isLostByChance), let passage = Passage.ballot(of: decision, in: story),
-      cut.stretch.to < passage.window.from - story.typicalLatency
+      !story.arrows.contains(where: \.isLostByChance), var passage = Passage.ballot(of: decision, in: story)
     else { return nil }
-    let told = plain.withoutRemarks(sparedBy: passage)
+    let isAfterHeal = cut.stretch.to < passage.window.from - story.typicalLatency
+    if isAfterHeal {
+      guard adopter != nil || weightiest.window.contains(decision.at) && cut.stretch.to < weightiest.window.from else {
+        return nil
+      }
+    } else {
+      let rival = facts.elections.flatMap(\.candidates).first { cut.separates(decision.node, from: $0) }
+      guard let rival, cut.stretch.from < passage.window.from, passage.window.to < cut.stretch.to,
+        weightiest.window.from < passage.window.from - story.typicalLatency * 2, !cut.oneWay, cut.sides.count == 2
+      else { return nil }
+      let stopped = story.arrows.filter {
+        $0.source == decision.node && $0.target == rival && passage.window.contains($0.end)
+          && passage.window.contains($0.start)
+      }
+      passage.arrows = (passage.arrows + stopped).inOrderOfSending
+      passage.absent.remove(rival)
+    }
+    let told = plain.withoutRemarks(sparedBy: passage).withoutRemarkOnAgreement
     let lanes = LaneOrder.evenlyUntangled(
-      told.order.filter { !passage.absent.contains($0) }, for: passage.essentials(in: story), in: story.withoutCuts)
+      told.order.filter { !passage.absent.contains($0) }, for: passage.essentials(in: story),
+      in: isAfterHeal ? story.withoutCuts : story)
     guard let zoom = told.ordered(as: lanes).enlargement(of: passage) else { return nil }
-    let sides = told.untangled(for: gist.arrows.filter(\.isDoomed))
+    // Beside a wall, both plots have one order.
+    let others = told.order.filter(passage.absent.contains)
+    let near = others.filter { !cut.separates($0, from: lanes[0]) }
+    let sides =
+      isAfterHeal
+      ? told.untangled(for: gist.arrows.filter(\.isDoomed))
+      : told.ordered(as: near + lanes + others.filter { !near.contains($0) })
     let few = sides.withProposers(above: zoom)
     (overview, bystanders, zooms) = (few?.0 ?? sides, few?.1, [zoom])
   }
 
-  /// Two passages side by side, on the lanes of those who send in either.
-  private init?(_ first: Passage, beside second: Passage, in plain: Overview) {
-    let all = Passage(window: second.window, arrows: first.arrows + second.arrows)
-    let both = all.withSenders(and: plain.callouts.compactMap(\.node), in: plain.story)
-    let arranged = both.absent.isEmpty ? nil : plain.untangled(for: both)
-    let overview = arranged?.0 ?? plain.untangled(for: both.arrows)
-    guard let pair = overview.enlargements(of: first.without(both.absent), beside: second.without(both.absent)) else {
-      return nil
+  /// Of a leader that outlasts the only cut and is deposed from behind it: the ``Passage/comeback(in:)``, below an overview with that leader
+  /// above the wall and one follower for all. Nil of any other run, and where the `weightiest` passage shows why all refuse the one that is back.
+  private init?(comebackInPlaceOf weightiest: Passage, in plain: Overview) {
+    guard plain.options.nodes.isEmpty, let passage = Passage.comeback(in: plain.story),
+      !weightiest.tellsOfRebuff(in: plain)
+    else { return nil }
+    let told = plain.withoutRemarks(sparedBy: passage)
+    let all = told.ordered(as: told.order.filter(passage.absent.contains) + told.onLanes(of: passage).order)
+      .withLeaderAtWall
+    func enlargements(on lanes: [NodeID]) -> [ZoomPanel]? {
+      let below = all.ordered(as: lanes)
+      return passage.halves(in: told.story).flatMap { below.enlargements(of: $0, beside: $1) }
+        ?? below.enlargement(of: passage).map { [$0] }
     }
-    let few = overview.withOneFollower(of: pair[0].frame.order, beside: [], ofLanes: pair[0].frame.order.count)
-    (self.overview, bystanders, zooms) = (
-      few?.0 ?? overview, few?.1 ?? (both.absent.count > 1 ? arranged?.1 : nil), pair
-    )
+    let lanes = all.order.filter { !passage.absent.contains($0) }
+    guard var zooms = enlargements(on: lanes) else { return nil }
+    // The winner stands amid its voters, though the last of the wall may then stand on both sides of it.
+    let winner = told.story.facts.leaderships.last.flatMap { lanes.firstIndex(of: $0.node) } ?? 0
+    if case let moved = winner - lanes.count / 2, moved > 0, lanes.count > 3 {
+      zooms = enlargements(on: Array(lanes.dropFirst(moved) + lanes.prefix(moved))) ?? zooms
+    }
+    let few = all.withOneFollowerAboveWall(of: lanes)
+    (overview, bystanders, self.zooms) = (few?.0 ?? all, few?.1, zooms)
   }
 
   private init?(_ weightiest: Passage, of gist: Gist, in plain: Overview) {
@@ -106,7 +138,7 @@ struct EnlargedGist {
     let story = told.story
     var passage =
       weightiest.fromCrash(in: told) ?? weightiest.fromFirstRound(of: gist, in: story)
-      ?? weightiest.untilReturn(in: story).withFewRefusals(in: story)
+      ?? weightiest.untilReturn(in: story).withFewRefusals(in: story).withoutLatePromises(in: story)
     // Of the election and the tries between the two rounds of a command, the overview says enough.
     if story.isRetried || passage.firstRound(of: gist, in: story) != nil {
       passage = passage.lastRound(of: gist, in: story)
@@ -133,6 +165,8 @@ struct EnlargedGist {
     let mayFold = lanes > Self.mostLanesRepeated || story.facts.faults.count > 1
     if let (few, row) = overview.withLanesOfClient
       ?? (story.showsOutcomes ? overview.withProposers(above: zooms[0]) : nil)
+      ?? (troubles.contains(where: \.isLostByChance)
+        ? nil : overview.withLeaderAtWall.withOneFollowerAboveWall(of: zooms[0].frame.order))
       ?? (mayFold ? overview.withOneFollower(of: zooms[0].frame.order, beside: above, ofLanes: lanes) : nil)
     {
       (self.overview, bystanders, self.zooms) = (few, row, zooms)

@@ -172,11 +172,10 @@ extension Overview {
 
   /// A passage of one round, and a wider one beside it; nil where the page is too narrow.
   func enlargements(of first: Passage, beside second: Passage) -> [ZoomPanel]? {
-    guard halfWidth - time.start >= Self.narrowestEnlargement else { return nil }
-    let left = (options.width * 0.42).rounded()
+    guard let (left, right) = halves else { return nil }
     let panels = [
-      enlargement(of: first, start: time.start, width: left + 20),
-      enlargement(of: second, start: left + time.start, width: options.width),
+      enlargement(of: first, start: left.start, width: left.width),
+      enlargement(of: second, start: right.start, width: right.width),
     ].compactMap(\.self)
     return panels.count == 2 ? panels : nil
   }
@@ -189,6 +188,13 @@ extension Overview {
     return ZoomPanel(
       window, of: story.narrowed(to: lanes), only: passage.arrows, order: lanes, start: start, width: width,
       isBesideAnother: start > time.start || width < options.width)
+  }
+
+  /// Where the plots of a narrower enlargement and of a wider one beside it start, and their right edges; nil where the page is too narrow.
+  var halves: (left: (start: Double, width: Double), right: (start: Double, width: Double))? {
+    guard halfWidth - time.start >= Self.narrowestEnlargement else { return nil }
+    let left = (options.width * 0.42).rounded()
+    return ((time.start, left + 20), (left + time.start, options.width))
   }
 
   private var halfWidth: Double { options.width / 2 - 10 }

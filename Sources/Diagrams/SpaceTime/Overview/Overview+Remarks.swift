@@ -49,6 +49,20 @@ extension Overview {
     return with(kept.map { told[$0] })
   }
 
+  /// The same without the remarks on commits that have no part in the deposition after a heal, where five others are left.
+  var withoutCommitsBeforeReturn: Overview {
+    let others = callouts.filter { !story.isCommitBeforeReturn($0) }
+    return others.count < 5 ? self : with(others)
+  }
+
+  /// The same without a sixth remark that all have decided, where ribbons show that.
+  var withoutRemarkOnAgreement: Overview {
+    guard story.showsOutcomes, callouts.count > 5, let last = callouts.last, last.node == nil, !last.isAuthors,
+      story.facts.decided.count == story.facts.nodes.count, last.at == story.facts.decided.last?.at
+    else { return self }
+    return with(callouts.dropLast())
+  }
+
   /// The same without the remarks on messages of which none is among `drawn`.
   func explaining(only drawn: [Arrow]) -> Overview { with(callouts.filter { !$0.explainsNone(of: drawn) }) }
 

@@ -86,6 +86,35 @@ extension Overview {
     return change
   }
 
+  /// The same with a leader that outlasts the only cut right above the wall, where its rounds are seen to die and what deposes it has the
+  /// shortest way; with a node that asks in vain right below, best that which deposes it, and a successor from its own side right above it. The others keep their order, or all that reversed.
+  var withLeaderAtWall: Overview {
+    guard let cut = story.cutOfLoneLeader, cut.sides.count == 2, cut.isComplete(among: order.count), !cut.oneWay,
+      let leader = story.facts.leaderships.last(where: { $0.stretch.holds(at: cut.stretch.from) })?.node
+    else { return self }
+    let lanes = cut.separates(leader, from: order[order.count - 1]) ? order : order.reversed()
+    let askers = arrows.filter { $0.target == leader && $0.messageClass == .ask && $0.fate == .lost(.partition) }.map(
+      \.source)
+    let deposer = arrows.first { $0.target == leader && $0.end > cut.stretch.to && story.endsLead($0) }?.source
+    let nearest = askers.first { $0 == deposer } ?? askers.first ?? deposer
+    let successor = story.facts.leaderships.first { $0.stretch.from > cut.stretch.to }?.node
+    func rank(_ node: NodeID) -> Int {
+      cut.separates(leader, from: node) ? (node == nearest ? 3 : 4) : node == leader ? 2 : node == successor ? 1 : 0
+    }
+    return ordered(as: (0...4).flatMap { place in lanes.filter { rank($0) == place } })
+  }
+
+  /// Of one ``withLeaderAtWall``: the same with the lanes of those who lead, have a remark or are behind the cut, and of one follower among
+  /// the `enlarged`. A rival of whom no remark tells is a follower like any other. Nil where that saves no two lanes.
+  func withOneFollowerAboveWall(of enlarged: [NodeID]) -> (Overview, Bystanders)? {
+    guard let cut = story.cutOfLoneLeader, options.nodes.isEmpty else { return nil }
+    let busy = busyLanes(and: order.filter { cut.separates($0, from: order[0]) })
+    let others = order.filter { !busy.contains($0) }
+    let follower = others.last(where: enlarged.contains) ?? others.last
+    let lanes = order.filter { busy.contains($0) || $0 == follower }
+    return lanes.count + 2 <= order.count ? narrowedKeepingOrder(to: lanes) : nil
+  }
+
   /// Of a ``DrawnRun/loneRecovery``, the answers that it needs, enough to meet any majority, with their questions. That of the primary is among them, and the
   /// one that it has waited for last.
   var recovery: ZoomPanel? {
@@ -138,7 +167,7 @@ extension DrawnRun {
   }
 
   /// In order of sending; none where some consent has come before this part, or none is seen.
-  fileprivate func messages(electing lead: Leadership, after deposed: [Leadership]) -> [Arrow] {
+  func messages(electing lead: Leadership, after deposed: [Leadership]) -> [Arrow] {
     let causality = Causality(self)
     let stand = nodeEvents[lead.node]?.first { $0.kind == .state && $0.term == lead.term }?.time ?? from
     let consents = arrows.filter {

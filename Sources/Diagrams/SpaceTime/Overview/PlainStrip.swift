@@ -47,7 +47,7 @@ struct PlainStrip {
     let change = busiest.flatMap(plain.viewChange)
     if let change { overview = overview.untangled(for: change.arrows) }
     func enlargement(under overview: Overview) -> ZoomPanel? {
-      change.flatMap(overview.withFirstCommits.ofKeyMessages.enlargement)
+      change.flatMap(overview.withFirstCommits.ofKeyMessages.centredEnlargement)
         ?? (long == nil ? busiest.flatMap(overview.enlargement) : overview.enlargementOfLongChain)
     }
     var zoomed = enlargement(under: overview)
@@ -59,6 +59,10 @@ struct PlainStrip {
       overview = overview.loosening(first.arrows)
       zoomed = enlargement(under: overview)
     }
+    if case let moved = overview.withLeaderAtWall, moved.order != overview.order {
+      (overview, zoomed) = (moved, enlargement(under: moved))
+    }
+    if overview.story.cutOfLoneLeader != nil { overview = overview.withoutCommitsBeforeReturn }
     votes = VoteMatrix(of: overview, enlarged: [zoomed?.shown].compactMap(\.self))
     zooms = [zoomed?.sparing(votes)].compactMap(\.self)
     (self.overview, lines, ticks) = (overview, plain.arrows, RoundTicks(overview))
@@ -350,7 +354,7 @@ struct PlainStrip {
     let (all, lanes) = (lines + ticks.arrows, overview.order)
     let probes = all.filter { $0.messageClass == .append && !overview.isCrowdedOut($0, on: lanes) }
     let stopped = StoppedLines(among: probes, on: lanes, of: overview.story).besideWalls(on: overview.time)
-    let kept = stopped + overview.story.bringersOfNews(among: all)
+    let kept = stopped + overview.story.bringersOfNews(among: overview.arrows.filter(lanes.joins))
     let losses = all.filter { $0.isLostByChance && overview.story.contains($0.end) }
     (lines, ticks) = (kept.inOrderOfSending, RoundTicks().adding(losses))
     return Array(Set(all).subtracting(kept + losses)).inOrderOfSending

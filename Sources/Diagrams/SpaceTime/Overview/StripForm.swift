@@ -29,7 +29,7 @@ struct StripForm {
   /// Between the lanes of a duel, whose lines have words in the overview too; in pixels.
   private static let gapOfDuel = 70.0
   /// Between the ribbons of so many lanes around a cut.
-  private static func gapOfOutcomes(_ lanes: Int) -> Double { lanes > 6 ? 34 : lanes > 4 ? 42 : 52 }
+  private static func gapAroundCut(_ lanes: Int) -> Double { lanes > 6 ? 34 : lanes > 4 ? 42 : 52 }
   /// Between ribbons, for the lines of a rumor that pass them.
   private static let gapOfRumor = 30.0
   /// More lanes that far apart would not fit a page.
@@ -39,6 +39,25 @@ struct StripForm {
 
   /// - Parameter whole: with the silence at its end.
   init(_ plain: Overview, in whole: DrawnRun) {
+    if let plan = CaseStrip(plain) {
+      self.init(plan.overview, plan.bystanders, drawing: plan.lines, above: plan.zooms, in: whole)
+    } else {
+      self.init(plainly: plain, in: whole)
+    }
+  }
+
+  /// With some lines and no ticks above the enlargements; the legend counts all other messages.
+  private init(
+    _ overview: Overview, _ row: Bystanders?, drawing lines: [Arrow], above zooms: [ZoomPanel], in whole: DrawnRun
+  ) {
+    (story, self.whole, self.overview, bystanders) = (overview.story, whole, overview, row)
+    (self.zooms, votes, self.lines, ticks) = (zooms, nil, lines, RoundTicks())
+    leftOut = Legend.entry(
+      counting: whole.arrows.filter { !lines.contains($0) }, of: whole.facts,
+      besides: overview.story.endsLeftOut(of: whole), opening: Self.opening(of: overview, isEnlarged: true))
+  }
+
+  private init(plainly plain: Overview, in whole: DrawnRun) {
     let plan =
       plain.story.showsDecisive
       ? PlainStrip(decisiveOf: plain)
@@ -84,12 +103,7 @@ struct StripForm {
   /// Nil where the run makes no ``CutStrip``.
   init?(aroundCutOf whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
     guard let plan = CutStrip(of: whole, options, canvas) else { return nil }
-    (story, self.whole, bystanders) = (plan.overview.story, whole, plan.bystanders)
-    (zooms, votes, lines, ticks) = ([plan.zoom], nil, plan.lines, RoundTicks())
-    overview = plan.overview
-    leftOut = Legend.entry(
-      counting: whole.arrows.filter { !plan.lines.contains($0) }, of: whole.facts,
-      besides: plan.overview.story.endsLeftOut(of: whole), opening: Self.opening(of: plan.overview, isEnlarged: true))
+    self.init(plan.overview, plan.bystanders, drawing: plan.lines, above: [plan.zoom], in: whole)
     alone = PassageForm(plan.zoom, under: overview, in: whole)
   }
 
@@ -128,7 +142,10 @@ struct StripForm {
     let least = (lanes <= 4 || hasSignsAside ? 40.0 : lanes > 6 ? 30 : 33) + forWords
     let closer = story.showsGist && !zooms.isEmpty ? least : gap
     let ofRumor = story.isRumor && lanes <= Self.mostRoomyLanes ? max(gap, Self.gapOfRumor) : nil
-    let own = story.followsAcceptor ? Self.gapOfDuel : story.showsOutcomes ? Self.gapOfOutcomes(lanes) : ofRumor
+    let isAroundCut =
+      story.showsOutcomes || story.suspectOfRibbons != nil && zooms.count == 2
+      || story.cutOfLoneLeader != nil && !story.showsGist && !zooms.isEmpty
+    let own = story.followsAcceptor ? Self.gapOfDuel : isAroundCut ? Self.gapAroundCut(lanes) : ofRumor
     let frame = overview.frame(gap: own ?? min(gap, closer), bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsKeyMessages || story.showsDecisive
     var style = overview.style(

@@ -269,7 +269,8 @@ extension Panel {
           + (isOverdue ? ["\(words[0]), too late", "too late"] : [])
           + (decides && !(story.dialect.capabilities.has(.decree) && !cargo.isEmpty)
             ? [tally ?? "\(name): \(quorum(completedBy: arrow))"] : [])
-          + decisiveWords + toAll + wordsWithCommit(of: arrow) + (whole.isEmpty ? words : whole),
+          + decisiveWords + story.words(ofNewsIn: arrow) + toAll
+          + wordsWithCommit(of: arrow) + (whole.isEmpty ? words : whole),
         segment: layout.visible, half: pen.width / 2, pieces: drawnPieces(layout),
         group: .init(
           messageClass: arrow.messageClass, type: arrow.type,

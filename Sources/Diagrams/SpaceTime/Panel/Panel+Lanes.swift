@@ -85,7 +85,7 @@ extension Panel {
     // The slant of a hatch is not enough to tell a candidate from a node that only asks whether it should stand.
     let isFaint = role != "candidate"
     let hatch = Hatch(
-      theme.ask.opacity(isFaint ? 0.15 : 0.55), width: 1, gap: role == "candidate" ? 5.5 : 9,
+      theme.ask.opacity(isFaint || isAllOfOneChange ? 0.15 : 0.55), width: 1, gap: role == "candidate" ? 5.5 : 9,
       angle: role == "candidate" ? 45 : -45)
     canvas.add(.hatch(area, hatch), Tag(.ribbon, node: name, style: "hatch"), in: .lane)
     // Shorter edges would be specks, in part on the neighbouring ribbon.
@@ -94,6 +94,12 @@ extension Panel {
         .line(axes.point(along: from, across: across + edge), axes.point(along: to, across: across + edge)), theme.ask,
         width: 1.2, dash: isFaint ? [3, 2] : [], Tag(.ribbon, node: name, style: "edge"), in: .lane)
     }
+  }
+
+  /// Whether it enlarges a change of primaries in which four nodes and more take part: full hatches on all lanes would hide the lines that cross them.
+  private var isAllOfOneChange: Bool {
+    !style.isOverview && story.showsChains && story.facts.hasFaultsAmongPrimaries && axes.orientation == .right
+      && lanes.values.count { $0.stretches.contains { $0.condition == .up(.candidate) } } > 3
   }
 
   private func drawCrowd(_ stretch: Lane.Stretch, _ lane: Lane, _ from: Double, _ to: Double, on canvas: inout Canvas) {

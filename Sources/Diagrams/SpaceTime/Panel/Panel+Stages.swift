@@ -131,9 +131,9 @@ extension Panel {
       angle: axes.orientation == .down ? -90 : 0, Tag(.roleWord, node: name, style: "stage"))
   }
 
-  /// Whether it is of a participant that has not voted, and not decided either: in grey it would seem to have aborted.
+  /// Whether it is of a node that has missed something, and not decided: in grey it would seem to have aborted.
   fileprivate func isSilence(_ stretch: Lane.Stretch, of node: NodeID) -> Bool {
-    stretch.condition == .staged(.plain) && !story.showsHoldings
+    stretch.condition == .staged(.plain) && !story.showsHoldings && !stretch.isOpinion
       && stretch.from < story.facts.decidedFirst(by: node) ?? .never
   }
 
@@ -149,7 +149,7 @@ extension Panel {
 
 extension Stage {
   /// Where the word of a stage has it, its detail stands there, and not at the end.
-  fileprivate static let blank = "…"
+  static let blank = "…"
 
   /// "accepted x", "holds F dead".
   static func wording(_ word: String, about detail: String) -> String {
@@ -220,7 +220,7 @@ extension Legend {
     let others = Set(story.facts.detections.map(\.suspect)).subtracting([suspect]).count
     let verb = story.dialect.words[.suspect].done
     return others == 0
-      ? [] : [.note("not drawn: \(Wording.count(others, "other node")) \(verb) too, and what comes of that")]
+      ? [] : [.note("not drawn: \(Wording.count(others, "more \(verb) node")), and what comes of that")]
   }
 
   /// Of the stages whose word stands in none of their ribbons.

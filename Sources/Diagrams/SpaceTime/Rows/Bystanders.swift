@@ -44,6 +44,7 @@ struct Bystanders {
     if story.showsOutcomes, ends.count == nodes.count, Set(ends.map(\.value)).count == 1 {
       return "they \(dialect.words[.decide].many) \(story.text(ends[0].value, limit: 16)) too"
     }
+    if nodes.allSatisfy(story.staysSilent) { return "none of them votes either" }
     if let suspect = story.suspectOfRibbons {
       let shared = story.stages.map(\.words[0]).first { word in
         nodes.allSatisfy { node in
@@ -232,7 +233,7 @@ extension DrawnRun {
       && !isLiar(node)
   }
 
-  fileprivate func onlyFollows(_ node: NodeID) -> Bool { roles(of: node).allSatisfy { $0 == .follower } }
+  func onlyFollows(_ node: NodeID) -> Bool { roles(of: node).allSatisfy { $0 == .follower } }
 
   fileprivate func roles(of node: NodeID) -> [Role] {
     let states = (nodeEvents[node] ?? []).filter { $0.kind == .state && $0.time <= to }

@@ -4,10 +4,10 @@ import Scenes
 import Telling
 import Timelines
 
-/// The row above the lanes of a run with one cut that sums up their ribbons: whether anything is decided, which write is the last that is
-/// acknowledged, or what is made of a suspect.
+/// The row above the lanes of a run with one cut that sums up their ribbons: whether anything is decided, how the last write has
+/// ended, or what is made of a suspect.
 struct OutcomeRow {
-  private enum Look { case open, doubtful, good, plain, verdict, broken }
+  private enum Look { case open, doubtful, good, plain, broken }
 
   private struct Block {
     let from: Instant
@@ -26,7 +26,8 @@ struct OutcomeRow {
     if let suspect = story.suspectOfRibbons, story.showsOpinions {
       (title, blocks) = ("verdict", Self.opinions(of: suspect, in: story))
     } else if story.showsOutcomes, !story.hasTwoPhases {
-      (title, blocks) = story.showsHoldings ? ("value", Self.writes(in: story)) : ("outcome", Self.decisions(in: story))
+      (title, blocks) =
+        story.showsHoldings ? ("last write", Self.writes(in: story)) : ("outcome", Self.decisions(in: story))
     } else {
       return nil
     }
@@ -35,11 +36,19 @@ struct OutcomeRow {
   }
 
   private static func writes(in story: DrawnRun) -> [Block] {
-    story.acknowledgedWrites.enumerated().map { index, write in
+    let acknowledged = story.acknowledgedWrites.enumerated().map { index, write in
       let text = story.text(write.request.text, limit: 16)
       return Block(
         from: write.at, words: ["\(text) is acknowledged", text], look: index.isMultiple(of: 2) ? .open : .good)
     }
+    let all = story.facts.requests.filter { !story.facts.isRead($0) }
+    // One that another has overtaken meanwhile is not the last.
+    let last = all.filter { write in !all.contains { write.at < $0.at && $0.at <= write.answered?.at ?? .never } }
+    let refused = last.filter(\.isRefused).compactMap { write in
+      let text = story.text(write.text, limit: 16)
+      return write.answered.map { Block(from: $0.at, words: ["\(text) is refused", "refused"], look: .doubtful) }
+    }
+    return (acknowledged + refused).sorted { $0.from < $1.from }
   }
 
   private static func decisions(in story: DrawnRun) -> [Block] {
@@ -72,12 +81,14 @@ struct OutcomeRow {
       let held = stages.filter { $0.from <= instant && instant < $0.to }
       let block =
         if let verdict = held.first(where: { $0.look == .ruling }) {
-          Block(from: instant, words: words(verdict, by: "somebody") + ["mistaken", "wrong"], look: .verdict)
+          Block(from: instant, words: words(verdict, by: "somebody") + ["wrong verdict", "wrong"], look: .broken)
         } else if let doubt = held.first {
           Block(
             from: instant, words: words(doubt, by: "somebody") + [story.dialect.words[.suspect].done], look: .doubtful)
         } else {
-          Block(from: instant, words: words(slightest, by: "nobody") + ["none"], look: .open)
+          Block(
+            from: instant, words: words(slightest, by: "nobody") + (blocks.isEmpty ? [] : ["cleared"]) + ["none"],
+            look: .open)
         }
       if block.look != blocks.last?.look { blocks.append(block) }
     }
@@ -96,16 +107,15 @@ struct OutcomeRow {
         case .doubtful: theme.askFill
         case .good: theme.yesFill
         case .plain: theme.abortFill
-        case .verdict: theme.append
         case .broken: theme.failFill
         }
       canvas.fill(
-        .roundedRect(rect, radius: 2), fill, Tag(block.look == .verdict ? .strip : .panel, style: "outcome"), in: .band)
+        .roundedRect(rect, radius: 2), fill, Tag(.panel, style: "outcome"), in: .band)
       let words = block.words.first { canvas.width($0, size: Metrics.labelSize, weight: .semibold) <= rect.width - 6 }
       guard let words else { continue }
       canvas.text(
         words, size: Metrics.labelSize, weight: .semibold,
-        color: block.look == .broken ? theme.fail : block.look == .verdict ? theme.onSolid : theme.ink,
+        color: block.look == .broken ? theme.fail : theme.ink,
         at: Point(rect.center.x, rect.center.y + 4), anchor: .middle, Tag(.roleWord, style: "outcome"))
     }
     return y + Metrics.stripHeight + LeaderStrip.air

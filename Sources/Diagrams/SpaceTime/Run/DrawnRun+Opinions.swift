@@ -1,3 +1,4 @@
+import Dialects
 import Facts
 import Telling
 import Timelines
@@ -27,6 +28,12 @@ extension DrawnRun {
         var whole = row[0]
         whole.to = row[row.count - 1].to
         if !whole.peers.isEmpty { whole.detail = words(for: row.map(\.peers)) }
+        // Lines that bring its end would be lost on a solid one.
+        if suspectOfRibbons != nil, whole.look == .ruling {
+          whole.look = .plain
+          whole.words +=
+            whole.words[0].firstRange(of: Stage.blank).map { [String(whole.words[0][$0.lowerBound...])] } ?? []
+        }
         return whole
       }
     }
@@ -54,15 +61,41 @@ extension DrawnRun {
     }
   }
 
+  func isSuspicion(_ step: NodeStep) -> Bool { facts.detections.contains { $0.node == step.node && $0.at == step.at } }
+
+  /// Whether a ribbon about the suspect begins or ends as it is received.
+  func turnsOpinion(_ arrow: Arrow) -> Bool {
+    suspectOfRibbons != nil && arrow.fate == .received && !arrow.isDuplicate
+      && stages.contains { $0.node == arrow.target && ($0.from == arrow.end || $0.to == arrow.end) }
+  }
+
+  /// "ack: holds C dead", "ping: C is alive": what its sender makes of the suspect, where that is news to its receiver. How much else
+  /// it carries is no matter.
+  func words(ofNewsIn arrow: Arrow) -> [String] {
+    guard let suspect = suspectOfRibbons, turnsOpinion(arrow) || !bringersOfNews(among: [arrow]).isEmpty else {
+      return []
+    }
+    let name = name(of: suspect, within: Self.longestName)
+    let stage = stages.first { $0.node == arrow.source && $0.from <= arrow.start && arrow.start < $0.to }
+    let news = stage.map { Stage.wording($0.words[0], about: name) } ?? "\(name) is alive"
+    return ["\(arrow.type): \(news)", news, arrow.type]
+  }
+
   /// The node that all its ribbons are about, where they leave out what is made of others.
   var suspectOfRibbons: NodeID? { showsOpinions ? caption.suspect : nil }
 
   /// Whether it is a suspicion or a step of which no remark tells, on such a ribbon or at its end; anywhere, if those are about one node.
+  /// Where one of those begins or ends with a step, it says what the sign would, and has the remark.
   func isLeftToRibbon(_ sign: Sign, on lane: Lane?) -> Bool {
     let isOnRibbon = lane?.stretches.contains { $0.isOpinion && $0.from <= sign.at && sign.at <= $0.to } == true
     guard isOnRibbon || suspectOfRibbons != nil else { return false }
     let remarks = caption.callouts.filter { $0.at == sign.at && $0.node == sign.node }
-    guard case .milestone = sign.kind else { return sign.kind == .detection && remarks.isEmpty }
+    if sign.kind == .detection {
+      let suspects = facts.detections.filter { $0.node == sign.node && $0.at == sign.at }.map(\.suspect)
+      return remarks.isEmpty || suspectOfRibbons.map(suspects.contains) == false
+    }
+    guard case .milestone = sign.kind else { return false }
+    if let suspect = suspectOfRibbons, facts.milestones[sign.source].peer == suspect, isOnRibbon { return true }
     // One message may bring several news.
     let deed = timeline.text(facts.milestones[sign.source].text).prefix { $0 != ":" }
     let isOneOfSeveral = facts.milestones.count { $0.at == sign.at && $0.node == sign.node && isMarked($0) } > 1

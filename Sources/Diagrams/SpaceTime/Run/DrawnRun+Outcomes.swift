@@ -29,7 +29,7 @@ extension DrawnRun {
         Stage(of: vote.node, from: $0.from, to: $0.to, .trying, ["\(prepared): has to wait", prepared])
       }
     }
-    return waits + silences + ends
+    return waits + silences + unasked + tallies + ends
   }
 
   /// Of each node whose call to vote the cut stops, and that says nothing: from then until it decides. That vote is what others miss.
@@ -41,6 +41,69 @@ extension DrawnRun {
       let end = facts.decided.first { $0.node == lost.target }?.at ?? to
       guard lost.end < end, !arrows.contains(where: { $0.source == lost.target && $0.start < end }) else { return nil }
       return Stage(of: lost.target, from: lost.end, to: end, .plain, ["misses the call: no vote", "no vote"])
+    }
+  }
+
+  /// Where the cut stops the first vote, which would have set off the call for the others: of each node that is told the outcome without
+  /// having said a word, from then until it decides.
+  private var unasked: [Stage] {
+    let causality = Causality(self)
+    guard let lost = arrows.first(where: { $0.start == arrows[0].start && $0.messageClass == .yes && $0.isLost }),
+      !arrows.contains(where: { $0.messageClass == .ask && isCallForVotes($0, causality) && !$0.term.isKnown }),
+      let word = facts.decided.first.map({ NodeStep(node: $0.node, at: $0.at) })
+    else { return [] }
+    return (causality.sent[word] ?? []).map(\.target).compactMap { node in
+      let end = facts.decided.first { $0.node == node }?.at ?? to
+      guard lost.end < end, !arrows.contains(where: { $0.source == node && $0.start < end }) else { return nil }
+      return Stage(of: node, from: lost.end, to: end, .plain, ["is not asked: no vote", "no vote"])
+    }
+  }
+
+  /// Of each node that the cut keeps from the news of a decision, while it is nothing but an acceptor that does not know.
+  private var ignorance: [Stage] {
+    let words = Set(facts.decided.map { NodeStep(node: $0.node, at: $0.at) })
+    let stopped = arrows.filter { $0.fate == .lost(.partition) && words.contains($0.departure) }
+    return nodes.compactMap { node in
+      let end = facts.decided.first { $0.node == node }?.at ?? to
+      guard let lost = stopped.first(where: { $0.target == node }), lost.start < end, onlyFollows(node) else {
+        return nil
+      }
+      return Stage(of: node, from: lost.start, to: end, .plain, ["misses the decision", "not told"])
+    }
+  }
+
+  /// Where a value is chosen in an earlier ballot than that which decides it: of each node that accepts it then, until it decides.
+  private var acceptances: [Stage] {
+    guard let chosen = facts.chosen, chosen.term < facts.decided[0].term else { return [] }
+    let accepted = "accepted \(text(chosen.value, limit: 16))"
+    let words = ["\(accepted) in \(dialect.short(chosen.term))", accepted]
+    return arrows.filter { $0.messageClass == .ok && !$0.isDuplicate && $0.term == chosen.term }.compactMap { answer in
+      let end = facts.decidedFirst(by: answer.source) ?? to
+      return answer.start < end ? Stage(of: answer.source, from: answer.start, to: end, .probing, words) : nil
+    }
+  }
+
+  /// Where each vote goes to several nodes, one of which decides and tells all voters: how many each of those has heard when no more come, until it decides or a ballot brings it others.
+  private var tallies: [Stage] {
+    guard let first = arrows.first, first.messageClass == .yes else { return [] }
+    let votes = arrows.filter { $0.type == first.type && !$0.isDuplicate }
+    let voters = nodes.filter { titles[$0] == titles[first.source] }
+    guard votes.count(where: { $0.departure == first.departure }) > 1,
+      facts.decided.contains(where: { !voters.contains($0.node) })
+    else { return [] }
+    return nodes.compactMap { node in
+      let own = votes.filter { $0.target == node }
+      let hearsay = arrows.first {
+        $0.target == node && $0.fate == .received && $0.term.isKnown && [.yes, .append].contains($0.messageClass)
+      }
+      let (heard, end) = (
+        own.filter { $0.fate == .received }, min(hearsay?.end ?? to, facts.decidedFirst(by: node) ?? to)
+      )
+      guard let since = (heard.isEmpty ? own : heard).map(\.end).max(), since < end else { return nil }
+      let count =
+        heard.isEmpty
+        ? "no vote" : "\(Set(heard.map(\.source)).count) of \(Wording.count(voters.count, "vote", digits: true))"
+      return Stage(of: node, from: since, to: end, heard.isEmpty ? .plain : .probing, ["has heard \(count)", count])
     }
   }
 
@@ -65,6 +128,12 @@ extension DrawnRun {
     }
   }
 
+  /// Whether it misses the call for votes or gets none, and neither says nor decides anything afterwards.
+  func staysSilent(_ node: NodeID) -> Bool {
+    showsOutcomes && facts.commitsOrAborts && facts.decidedFirst(by: node) == nil
+      && (silences + unasked).contains { $0.node == node }
+  }
+
   func isAbort(_ decision: Decision) -> Bool {
     facts.commitsOrAborts && timeline.text(decision.value) != dialect.capabilities.goodEnd
   }
@@ -76,7 +145,7 @@ extension DrawnRun {
       Set(facts.decided.map(\.node)).count == facts.decided.count
     else { return self }
     var story = self
-    (story.stages, story.showsOutcomes) = (stages + ends, true)
+    (story.stages, story.showsOutcomes) = (stages + ignorance + acceptances + ends, true)
     return story
   }
 
@@ -91,7 +160,7 @@ extension DrawnRun {
     .sorted { $0.at < $1.at }
   }
 
-  /// Of each replica from its first copy on: whether it lacks a write that is acknowledged, or has one that is refused. Nil unless a few requests
+  /// Of each replica from its first copy on: whether it lacks a write that is acknowledged, or has one that is or will be refused. Nil unless a few requests
   /// read and write one key, each write with a value of its own, and without ballots.
   private var freshness: [Stage]? {
     guard facts.requests.count <= Self.mostRequests, !arrows.contains(where: \.term.isKnown),
@@ -108,21 +177,29 @@ extension DrawnRun {
     func words(for values: Set<LabelID>, at instant: Instant) -> String? {
       let known = values.union(values.flatMap { replaced[$0] ?? [] })
       let lacked = acknowledged.last { $0.at <= instant && $0.request.value.map(known.contains) == false }
-      let refused = writes.last {
-        $0.isRefused && $0.answered?.at ?? .never <= instant && $0.value.map(values.contains) == true
+      let refused = writes.last { $0.isRefused && $0.value.map(values.contains) == true }.map { write in
+        "has the \(write.answered?.at ?? .never <= instant ? "refused" : "pending") \(text(write.text, limit: 16))"
       }
-      return lacked.map { "lacks \(text($0.request.text, limit: 16))" }
-        ?? refused.map { "has the refused \(text($0.text, limit: 16))" }
+      return lacked.map { "lacks \(text($0.request.text, limit: 16))" } ?? refused
     }
     return nodes.flatMap { node -> [Stage] in
-      guard let own = copies[node] else { return [] }
+      guard let own = copies[node] else { return outsider(node, to: writes) }
       let starts = Set(own.map(\.at) + writes.compactMap(\.answered?.at).filter { $0 > own[0].at }).sorted()
       return zip(starts, starts.dropFirst() + [to]).reduce(into: []) { stages, span in
-        let flaw = words(for: own.last { $0.at <= span.0 }?.values ?? [], at: span.0)
-        let stage = Stage(of: node, from: span.0, to: span.1, flaw == nil ? .probing : .plain, [flaw ?? "up to date"])
+        let values = own.last { $0.at <= span.0 }?.values ?? []
+        let (flaw, sound) = (words(for: values, at: span.0), values.count == 2 ? "keeps both values" : "up to date")
+        let stage = Stage(of: node, from: span.0, to: span.1, flaw == nil ? .probing : .plain, [flaw ?? sound])
         if stages.last?.words == stage.words { stages[stages.count - 1].to = stage.to } else { stages.append(stage) }
       }
     }
+  }
+
+  /// Of a node that is cut off from most others and that no write is sent to: all the time. That is why its absence may cost nothing.
+  private func outsider(_ node: NodeID, to writes: [ClientRequest]) -> [Stage] {
+    guard let key = writes.first?.key, !arrows.contains(where: { $0.source == node || $0.target == node }),
+      facts.cuts.contains(where: { $0.sides.contains { $0.contains(node) && $0.count * 2 < timeline.nodes.count } })
+    else { return [] }
+    return [Stage(of: node, from: from, to: to, .plain, ["has no copy of \(text(key, limit: 16))", "no copy"])]
   }
 
   /// By replica, in order: the values that it holds side by side from an instant on.

@@ -88,7 +88,9 @@ extension Panel {
   var measuredTimeouts: [Timeout] {
     guard !style.hasBars else { return [] }
     let silences = style.isOverview && story.toldTimeouts.isEmpty ? story.silencesBeforeTakeovers : []
-    return (story.toldTimeouts + silences).filter { timeout in
+    // Behind a cut one wait is like the next.
+    let told = story.toldTimeouts.prefix(style.isOverview && story.cutOfLoneLeader != nil ? 1 : .max)
+    return (told + silences).filter { timeout in
       let (from, to) = (timeout.setting.at, timeout.expiry.at)
       let isTorn = axes.time.folds.contains { from < $0.to && $0.from < to }
       return lanes[timeout.expiry.node] != nil && !axes.time.isFolded(from) && !axes.time.isFolded(to)
