@@ -41,6 +41,21 @@ struct HealTests: SpaceTimeCases {
     }
   }
 
+  @Test func `a request that deposes has its refusal, though another node grants it`() throws {
+    let text = """
+      protocol: raft
+      nodes: [A, B, C, D, E, F, G, H]
+      duration: 1755ms
+      events:
+        - {at: 470ms, propose: "x=1", to: leader}
+        - {at: 612ms, partition: [[G, H], [others]]}
+        - {at: 1300ms, propose: "x=2", to: leader}
+        - {at: 1303ms, heal: all}
+      """
+    let scene = try scene(run(written: text, seed: 2791))
+    #expect(words(in: scene) { $0.kind == .label }.contains { $0.hasPrefix("no") && $0.contains("log") })
+  }
+
   @Test(arguments: ["raft", "multi-paxos", "viewstamped"])
   func `a leader that outlasts the cut stands right above the wall`(system: String) throws {
     for (run, old, _, seed) in try comebacks(in: system) {

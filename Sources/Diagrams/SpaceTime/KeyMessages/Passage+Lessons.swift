@@ -173,9 +173,16 @@ extension Passage {
     }
     // What it proposes again is another story.
     let news = round.contains(where: \.detail.isEmpty) ? round.filter(\.detail.isEmpty) : round
+    // Why the request that deposes elects nobody.
+    let requests = lines.filter { $0.messageClass == .ask && story.endsLead($0) }.map(\.arrival)
+    let refusals = story.arrows.filter {
+      requests.contains($0.departure) && $0.messageClass == .no && $0.end < new.stretch.from
+    }
     let end = news.map(\.end).reduce(new.stretch.from, max)
-    return Passage(window: ZoomWindow(from: lines[0].start, to: end), arrows: lines + news)
-      .without(Set(story.nodes).subtracting(nodes))
+    return Passage(
+      window: ZoomWindow(from: lines[0].start, to: end), arrows: (lines + refusals + news).inOrderOfSending
+    )
+    .without(Set(story.nodes).subtracting(nodes))
   }
 
   /// Of a ``comeback(in:)``: the deposition and the election, where something happens on its lanes in between that one tear would hide.
