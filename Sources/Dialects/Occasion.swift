@@ -64,7 +64,7 @@ public enum Occasion: Hashable, Sendable {
     case toss
     /// A client's write is acknowledged.
     case write
-    /// A client's write is refused after its node has sent it to others.
+    /// A client's write is refused after a wait, at the first node that was asked.
     case refusal
     /// A client's read is answered.
     case read

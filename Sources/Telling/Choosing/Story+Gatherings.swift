@@ -9,8 +9,9 @@ extension Story {
   var needsExplaining: Bool { facts.shown == nil && facts.nodes.count >= (facts.liars.isEmpty ? 5 : 4) }
 
   /// What messages are for, where the dialect says so and no other remark tells of their step: so many that remarks stand at six instants at most.
+  /// Of a case that is followed, only those that lead to its suspicion.
   func sendingRemarks(beside told: [Draft]) -> [Draft] {
-    // The heal of a case is told with its sequel.
+    // A case has one more, since the remark on its heal gives way to the sequel as a rule.
     let room = min((followedSuspect == nil ? 6 : 7) - Set(told.map(\.at)).count, Self.remarkCount - told.count)
     guard room > 0, needsExplaining else { return [] }
     let explained = told.compactMap { ($0.sentence as? Gathers)?.gathering.next }

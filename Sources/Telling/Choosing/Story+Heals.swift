@@ -2,7 +2,7 @@ import Dialects
 import Facts
 import Timelines
 
-// How long the only cut has lasted, subtitle and wall say. What its end brings about is worth the remark.
+// How long the only cut has lasted, its wall shows. What its end brings about is worth the remark.
 
 extension Story {
   /// The same remarks without that on the heal of the only cut, where another one can say how long after it the first news from beyond

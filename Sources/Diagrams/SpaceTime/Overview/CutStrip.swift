@@ -48,7 +48,7 @@ struct CutStrip {
     overview = told.with(Self.fewest(of: told.callouts, in: story))
   }
 
-  /// The first of many remarks to go are that on the heal, which the wall shows, and one before the cut that has no principle.
+  /// Without those that a loss or the ribbons say again. The first of many others to go are that on the heal, which the wall shows, and one before the cut that has no principle.
   private static func fewest(of remarks: [Callout], in story: DrawnRun) -> [Callout] {
     let cut = story.facts.cuts[0].stretch
     let plain = remarks.filter { $0.principle == nil && !$0.tellsLoss }

@@ -170,7 +170,7 @@ extension Overview {
     return lanes.count + 2 <= order.count ? narrowedKeepingOrder(to: lanes) : nil
   }
 
-  /// A passage of one round, and a wider one beside it; nil where the page is too narrow.
+  /// A short passage, and a wider one beside it; nil where the page is too narrow.
   func enlargements(of first: Passage, beside second: Passage) -> [ZoomPanel]? {
     guard let (left, right) = halves else { return nil }
     let panels = [

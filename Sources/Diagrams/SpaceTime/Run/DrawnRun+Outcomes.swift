@@ -20,7 +20,7 @@ extension DrawnRun {
     return story
   }
 
-  /// From each decision on, and before that the wait of each participant of two phases. Nil unless nodes commit or abort.
+  /// From each decision on; before that the wait of each participant of two phases, who has no vote, and how many votes are heard. Nil unless nodes commit or abort.
   private var endsOfTransaction: [Stage]? {
     guard facts.commitsOrAborts else { return nil }
     let prepared = dialect.words[.prepare].done
@@ -138,7 +138,7 @@ extension DrawnRun {
     facts.commitsOrAborts && timeline.text(decision.value) != dialect.capabilities.goodEnd
   }
 
-  /// The gist of one value and one cut among five nodes and more, with a ribbon from each decision on; any other run as it is.
+  /// The gist of one value and one cut among five nodes and more, with a ribbon from each decision on, and for who has accepted it or misses it; any other run as it is.
   var withDecisions: DrawnRun {
     guard showsGist, mayRearrange, !keepsEnds, dialect.capabilities.has(.decree), facts.faults.count == 1,
       facts.cuts.count == 1, facts.decisions.count == 1, facts.diskFaults.isEmpty,
@@ -194,7 +194,7 @@ extension DrawnRun {
     }
   }
 
-  /// Of a node that is cut off from most others and that no write is sent to: all the time. That is why its absence may cost nothing.
+  /// Of a node that is cut off from most others and has no part in any message: all the time. That is why its absence may cost nothing.
   private func outsider(_ node: NodeID, to writes: [ClientRequest]) -> [Stage] {
     guard let key = writes.first?.key, !arrows.contains(where: { $0.source == node || $0.target == node }),
       facts.cuts.contains(where: { $0.sides.contains { $0.contains(node) && $0.count * 2 < timeline.nodes.count } })
