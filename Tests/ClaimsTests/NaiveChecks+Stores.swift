@@ -7,7 +7,7 @@ extension NaiveChecks {
         return false
       }
       func values(at time: Int) -> [String] {
-        run.copy(of: key, on: node, at: time)?.text("value")?.split(separator: " or ").map(String.init).sorted() ?? []
+        run.copy(of: key, on: node, at: time)?.text("value")?.split(separator: " and ").map(String.init).sorted() ?? []
       }
       return values(at: at - 1) == (claim["kept"].texts + claim["replaced"].texts).sorted()
         && values(at: at) == (claim["kept"].texts + [claim["value"].text ?? ""]).sorted()

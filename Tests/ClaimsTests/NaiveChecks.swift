@@ -432,7 +432,7 @@ enum NaiveChecks {
       else { return false }
       func holders(at time: Int) -> [String] {
         run.keepers(of: key).filter {
-          let values = run.copy(of: key, on: $0, at: time)?.text("value")?.split(separator: " or ") ?? []
+          let values = run.copy(of: key, on: $0, at: time)?.text("value")?.split(separator: " and ") ?? []
           return values.contains { String($0) == request.text("value") }
         }
       }

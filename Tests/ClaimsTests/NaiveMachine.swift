@@ -41,7 +41,7 @@ struct NaiveMachine {
         if event.kind == "state", event.text("code") == "start" { state = nil }
         if event.kind == "learn" { held[event.text("item") ?? ""] = event.text("value") }
         // Values written concurrently stand beside each other until somebody chooses.
-        let isOpen = held.values.contains { $0.contains(" or ") }
+        let isOpen = held.values.contains { $0.contains(" and ") }
         guard let next = Self.next(name, event, state, hasDecided, isOpen) ?? Self.next(name, after: past, state, run)
         else { continue }
         hasDecided = hasDecided || next == "decided"

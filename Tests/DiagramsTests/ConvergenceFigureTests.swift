@@ -88,10 +88,10 @@ struct ConvergenceFigureTests {
         let numbers = timeline.nodes.indices.map { row.changes[$0]?.last { $0.at <= time }?.contents ?? 0 }
         #expect(Set(numbers.map { row.wordings(of: $0)[0] }).count == versions.count)
         for (value, truth) in zip(shown, truth) {
-          let words = value.words.replacing(" | ", with: " or ")
-          let siblings = (truth?.value ?? "").split(separator: " or ").sorted { ($0.count, $0) < ($1.count, $1) }
-          #expect([words, "{\(words)}"].contains(siblings.joined(separator: " or ")))
-          #expect(value.hasSiblings == truth?.value.contains(" or ") ?? false)
+          let words = value.words.replacing(" | ", with: " and ")
+          let siblings = (truth?.value ?? "").split(separator: " and ").sorted { ($0.count, $0) < ($1.count, $1) }
+          #expect([words, "{\(words)}"].contains(siblings.joined(separator: " and ")))
+          #expect(value.hasSiblings == truth?.value.contains(" and ") ?? false)
         }
       }
     }

@@ -217,7 +217,7 @@ struct OnlyFaultTests: SpaceTimeCases {
         Self.request, "at: 200ms, propose: x=2, to: etcd-\(1 + seed % 4)", "at: 400ms, propose: get x, to: etcd-5",
       ]
       let facts = RunFacts(of: try ownRun(of: "quorum-store", seed: seed, seconds: 1, events), in: library)
-      let (caption, areBoth) = (Caption(of: facts), facts.text(facts.requests[2].answer).contains("or"))
+      let (caption, areBoth) = (Caption(of: facts), facts.text(facts.requests[2].answer).contains(" and "))
       found += areBoth ? 1 : 0
       #expect(caption.headline.hasSuffix("neither write knew of the other") == areBoth, "seed \(seed)")
       #expect(caption.callouts.contains { $0.principle?.contains("to merge") == true } == areBoth, "seed \(seed)")

@@ -20,7 +20,7 @@ struct MembershipAndCRDTTests {
     run.messages.filter { run.text($0.type) == type }.map { run.text($0.detail) }
   }
 
-  @Test(arguments: ["state", "delta"], [("siblings", "1 or 2"), ("lastWriterWins", "2")])
+  @Test(arguments: ["state", "delta"], [("siblings", "1 and 2"), ("lastWriterWins", "2")])
   func `after a cut the addition wins, both increments count, and the register is as its policy says`(
     ship: String, register: (policy: String, value: String)
   ) throws {

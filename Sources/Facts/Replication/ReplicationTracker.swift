@@ -79,7 +79,7 @@ extension Replication.WriteConflict {
       return nil
     }
     func text(_ values: [LabelID]) -> String {
-      values.isEmpty ? "nothing" : values.map { timeline.text($0) }.joined(separator: " or ")
+      values.isEmpty ? "nothing" : values.map { timeline.text($0) }.joined(separator: " and ")
     }
     let isMerge = timeline.code(ofEvent: index).map { timeline.text($0) == "merged" } ?? false
     let verdict =

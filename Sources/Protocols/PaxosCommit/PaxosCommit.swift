@@ -56,6 +56,8 @@ struct PaxosCommit: Deciding {
     var commits: Bool?
     var answered: Set<NodeID> = []
     var heard: [Acceptance?] = []
+    /// Those by whose promises it has gone; none in phase 1 and in ballot 0.
+    var informants: Set<NodeID> = []
   }
 
   private(set) var persistent: Persistent
@@ -206,7 +208,7 @@ struct PaxosCommit: Deciding {
     let commits = !arePrepared.contains(false)
     turn.recordRound(
       "proposes \(commits ? "commit" : "abort")", counting: "promises", of: current.answered, among: acceptors)
-    attempt = Attempt(ballot: ballot, commits: commits, heard: current.heard)
+    attempt = Attempt(ballot: ballot, commits: commits, heard: current.heard, informants: current.answered)
     send(.phase2a(ballot, arePrepared: arePrepared), to: acceptors, &turn)
   }
 
@@ -217,21 +219,37 @@ struct PaxosCommit: Deciding {
     if persistent.hasCommitted == nil {
       turn.recordRound(commits ? "commits" : "aborts", counting: "acceptances", of: answered, among: acceptors)
       let deed = (commits ? "commits" : "aborts") + (me == acceptors[0] ? "" : " in the leader’s place")
-      turn.recordMilestone("terminates", acceptors.count == 1 ? deed : "\(deed): \(grounds(commits))")
+      // Another acceptor may have heard more, so it matters whose word counts.
+      let informants = attempt?.ballot == Ballot.none ? answered : attempt?.informants ?? []
+      let other = informants.count == 2 && informants.contains(me) ? informants.first { $0 != me } : nil
+      let reason = grounds(commits, with: other.map(turn.name))
+      turn.recordMilestone(
+        "terminates", acceptors.count == 1 ? deed : "\(deed): \(reason.text)", peer: reason.namesOther ? other : nil)
     }
     announce(commits, &turn)
   }
 
   /// Why its ballot ends as it does.
-  private func grounds(_ commits: Bool) -> String {
+  ///
+  /// - Parameter other: the acceptor that makes a majority with this one, if one is enough.
+  private func grounds(_ commits: Bool, with other: String?) -> (text: String, namesOther: Bool) {
     let (majority, heard) = ("\(quorum) of \(acceptors.count) acceptors", attempt?.heard ?? [])
-    if commits { return "\(majority) have all votes" }
+    let both = other.map { "it and \($0)" }
+    if commits {
+      // In a later ballot, each may have had only some of them.
+      guard attempt?.ballot == Ballot.none else {
+        return ("\(both ?? majority) had all votes between them", both != nil)
+      }
+      return ("\(both.map { "\($0), \(majority)," } ?? majority) have all votes", both != nil)
+    }
     let refusals = heard.compactMap(\.self).filter { !$0.isPrepared }
-    if refusals.contains(where: { $0.ballot == .none }) { return "it finds a no" }
-    if !refusals.isEmpty { return "an earlier ballot has proposed that" }
+    if refusals.contains(where: { $0.ballot == .none }) { return ("it finds a no", false) }
+    if !refusals.isEmpty { return ("an earlier ballot has proposed that", false) }
     let missing = heard.count { $0 == nil }
-    if missing == 0 { return "\(majority) agree" }
-    return missing == heard.count ? "it finds no vote" : "it lacks \(missing) of \(heard.count) votes"
+    if missing == 0 { return ("\(majority) agree", false) }
+    // That was so when they promised; a vote may have come since.
+    let lack = missing == heard.count ? "had heard no vote" : "lacked \(missing) of \(heard.count) votes"
+    return ("\(both ?? majority) \(lack)", both != nil)
   }
 
   private mutating func announce(_ commits: Bool, _ turn: inout Turn<Message, Timer>) {

@@ -28,12 +28,12 @@ extension Record {
   /// What a reader has to choose from: the siblings of a register, otherwise one text; nothing where there is nothing.
   var values: [String] { entries.isEmpty ? [] : kinds == [.register] ? siblings : [text] }
 
-  /// What a reader is told: "1", "1 or 2" for siblings, "{milk, tea}", "3".
+  /// What a reader is told: "1", "1 and 2" for siblings, "{milk, tea}", "3".
   public var text: String {
     var parts: [String] = []
     for kind in kinds {
       switch kind {
-      case .register: parts.append(siblings.joined(separator: " or "))
+      case .register: parts.append(siblings.joined(separator: " and "))
       case .set: parts.append("{\(elements.joined(separator: ", "))}")
       case .counter: parts.append("\(total)")
       }

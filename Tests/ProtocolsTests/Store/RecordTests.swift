@@ -32,7 +32,7 @@ struct RecordTests {
     _ = ask("x=1", 0, &all)
     _ = ask("x=2", 2, &all)
     exchange(&all)
-    #expect(all.map { $0["x"].text } == ["1 or 2", "1 or 2", "1 or 2"])
+    #expect(all.map { $0["x"].text } == ["1 and 2", "1 and 2", "1 and 2"])
     _ = ask("x=3", 1, &all)
     exchange(&all)
     #expect(all.map { $0["x"].text } == ["3", "3", "3"])
