@@ -341,6 +341,6 @@ import Timelines
     teller.end = 300
     #expect(
       Told(teller.timeline()).subtitle
-        == "Raft, five nodes; one crash, one pause, one network cut.")
+        == "Raft, five nodes; one crash, one pause, one cut of 70 ms.")
   }
 }

@@ -113,6 +113,9 @@ extension RunFacts {
   /// When nodes are down or paused, and then when the network is cut.
   package var faults: [Stretch] { outages.map(\.stretch) + cuts.map(\.stretch) }
 
+  /// The only cut, where there are two outages at most besides.
+  package var soleCut: Cut? { cuts.count == 1 && outages.count <= 2 ? cuts[0] : nil }
+
   /// Whether it is of a simulated log whose leaders take turns without votes, with faults that are few enough to be looked at one by one.
   /// A recovery from an earlier one counts.
   package var hasFaultsAmongPrimaries: Bool {

@@ -26,7 +26,8 @@ extension Story {
     // What began after the decision did not lead to it, and the ballot that decides may have begun before what is told.
     let begun = ballots.filter { $0.start <= decision.at }
     guard begun.contains(where: { $0.term == decision.term }) else { return nil }
-    if begun.count == 1, facts.adversary == nil, let adoption = adoption(after: decision) {
+    let apart = proposersApart(begun, decision: decision)
+    if begun.count == 1 || apart != nil, facts.adversary == nil, let adoption = adoption(after: decision) {
       let lesson = LaterBallotAdopts(decision: decision, proposal: adoption)
       if isOfShown(lesson), lesson.title(in: words) != nil { return lesson }
     }
@@ -38,7 +39,7 @@ extension Story {
       if isOfShown(lesson), lesson.title(in: words) != nil { return lesson }
     }
     if let lesson = ballotsUnderFault(begun, decision: decision), lesson.title(in: words) != nil { return lesson }
-    if let lesson = proposersApart(begun, decision: decision), lesson.title(in: words) != nil { return lesson }
+    if let apart, apart.title(in: words) != nil { return apart }
     var lesson = BallotsDecide(
       ballots: begun, isDuel: episodes.isDuel(ballots), decision: decision, adversary: facts.adversary)
     lesson.isFollowed = facts.elections.contains { $0.start > decision.at }

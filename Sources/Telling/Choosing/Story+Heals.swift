@@ -8,7 +8,7 @@ extension Story {
   /// The same remarks without that on the heal of the only cut, where another one can say how long after it the first news from beyond
   /// ends a lead, makes a node join the one that leads, or reaches the suspect of a case.
   func withHealToldBySequel(_ drafts: [Draft]) -> [Draft] {
-    guard isAboutIncidents || followedSuspect != nil, needsExplaining, !facts.isImported, let cut = onlyFault?.cut,
+    guard isAboutIncidents || followedSuspect != nil, needsExplaining, !facts.isImported, let cut = facts.soleCut,
       let heal = drafts.firstIndex(where: { $0.sentence is Healed })
     else { return drafts }
     let sequels = drafts.enumerated().filter { $1.at > cut.stretch.to }.compactMap { place, draft in

@@ -22,28 +22,34 @@ extension Story {
       return readMeetsWrite() ?? RequestsServed.of(facts)
     }
     let siblings = facts.requests.allSatisfy(\.succeeded) ? facts.requests.lazy.compactMap(readsSiblings).first : nil
-    return readOfRefused() ?? siblings ?? readMeetsWrite() ?? writeAtCut() ?? harmlessCut() ?? RequestsServed.of(facts)
+    return readOfRefused() ?? siblings ?? readMeetsWrite() ?? writeUnderFault() ?? harmlessFault()
+      ?? RequestsServed.of(facts)
   }
 
-  /// Where the only fault is a cut that stops nothing, though it stands while one of several requests is made, and all of these are done.
-  private func harmlessCut() -> CutSparesRequests? {
-    guard let cut = onlyFault?.cut, cut.lost == 0, facts.requests.count > 1, facts.requests.allSatisfy(\.succeeded),
-      facts.unheardRequests.isEmpty, facts.requests.contains(where: { cut.stretch.holds(at: $0.at) }),
+  /// Where the only fault is a cut or a crash that stops no message, though it lasts while one of several requests is made, and all of these are done.
+  private func harmlessFault() -> FaultSparesRequests? {
+    guard let fault = onlyFault, fault.outage.map({ $0.kind == .crash && !$0.isFromStart }) != false,
+      facts.messages.lost(to: .partition) + facts.messages.lost(to: .down) == 0, facts.requests.count > 1,
+      facts.requests.allSatisfy(\.succeeded),
+      facts.unheardRequests.isEmpty, facts.requests.contains(where: { fault.stretch.holds(at: $0.at) }),
+      !facts.requests.contains(where: { $0.attempts.count > 1 && fault.outage != nil }),
       let served = RequestsServed.of(facts)
     else { return nil }
-    return CutSparesRequests(cut: cut, done: served.done)
+    return FaultSparesRequests(fault: fault, done: served.done)
   }
 
-  /// Of one key, where the only fault is a cut, the last write is asked for during that, and the last request reads afterwards: that the write is
+  /// Of one key, where cuts and outages are all that goes wrong, the last write is asked for during one, and the last request reads afterwards: that the write is
   /// refused, and nothing else is; or that the read finds it although a replica has missed it.
-  private func writeAtCut() -> (any Headline)? {
-    guard let cut = onlyTrouble?.cut, let read = facts.requests.last, words.isRead(read), read.succeeded,
+  private func writeUnderFault() -> (any Headline)? {
+    guard hasOnlyFaults, let read = facts.requests.last, words.isRead(read), read.succeeded,
       let writes = facts.distinctWritesOfOneKey, let write = writes.last, write.attempts.count == 1,
-      let answer = write.answered, answer.at < read.at, cut.stretch.holds(at: write.at),
+      let answer = write.answered, answer.at < read.at, facts.faults.contains(where: { $0.holds(at: write.at) }),
       facts.requests.allSatisfy({ $0 == write || $0.succeeded && $0.at != write.at }),
       let found = writes.first(where: { $0.value.map(words.text) == words.text(read.answer) })
     else { return nil }
-    if write.isRefused { return found == write ? nil : RefusesWrite(write: write, refusal: answer, read: read) }
+    if write.isRefused {
+      return found == write || write.foundNodeDown ? nil : RefusesWrite(write: write, refusal: answer, read: read)
+    }
     let sent = facts.events(from: write.at, to: write.at).filter {
       $0.kind == .send && $0.node == answer.node && facts.message($0.message).messageClass == .append
     }
@@ -61,10 +67,9 @@ extension Story {
   /// Nil unless it is a read that is answered with the values of two writes, each of which only one request has asked for.
   func readsSiblings(_ read: ClientRequest) -> ReadsSiblings? {
     guard read.succeeded, words.isRead(read), read.key != nil, let answer = read.answered else { return nil }
-    let found = words.siblings(in: read)
     let writes = facts.requests.filter { words.isWrite($0) && $0.key == read.key }
-    let own = writes.filter { $0.value.map { found.contains(words.text($0)) } == true }
-    guard found.count == 2, own.count == 2, own[0].value != own[1].value,
+    let own = writes.filter { words.isAtEnd(ofAnswerTo: read, $0) }
+    guard own.count == 2, own[0].value != own[1].value, words.areSiblings(own[0], own[1], inAnswerTo: read),
       !writes.contains(where: { $0.value.map(words.text) == words.text(read.answer) })
     else { return nil }
     return ReadsSiblings(read: read, answer: answer, first: own[0], second: own[1])

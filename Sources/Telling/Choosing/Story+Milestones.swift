@@ -12,7 +12,8 @@ extension Story {
     }
     if let wrong = heading.first(where: declaresRunningDown) {
       return DeclaresRunningDown(
-        milestone: wrong, cut: facts.faults.count == 1 ? lastCut(before: wrong) : cut(misleading: wrong))
+        milestone: wrong,
+        cut: facts.faults.count == 1 || followedSuspect != nil ? lastCut(before: wrong) : cut(misleading: wrong))
     }
     guard let first = heading.min(by: { $0.rank < $1.rank }), !isOvertaken(first), !areStepsRoutine else { return nil }
     if let lesson = suspicion(endedBy: first) { return lesson }
@@ -76,7 +77,7 @@ extension Story {
   }
 
   /// Whether it declares a node down that has run all the time, without so much as a pause.
-  private func declaresRunningDown(_ milestone: Milestone) -> Bool {
+  func declaresRunningDown(_ milestone: Milestone) -> Bool {
     facts.isWrongVerdict(milestone) && !facts.isImported && facts.begin == .zero
       && !facts.outages.contains { $0.node == milestone.peer && $0.stretch.from <= milestone.at }
   }

@@ -31,13 +31,19 @@ extension Story {
   }
 
   /// The only fault, where nothing else goes wrong: no clock, no disk, no liar and no other loss. Not that a node merely starts late.
-  var onlyTrouble: OnlyFault? {
-    guard facts.liars.isEmpty, facts.adversary == nil, facts.clocks.isEmpty, facts.diskFaults.isEmpty,
-      facts.messages.lostInAll == facts.messages.lost(to: .partition) + facts.messages.lost(to: .down),
-      facts.cuts.allSatisfy({ $0.lost > 0 }), !facts.outages.contains(where: { $0.isFromStart && !$0.stretch.isOpen })
-    else { return nil }
-    return onlyFault
+  var onlyTrouble: OnlyFault? { hasOnlyFaults && doAllCutsBite ? onlyFault : nil }
+
+  /// The ``RunFacts/soleCut``, where nothing but outages go wrong besides.
+  var mainCut: Cut? { hasOnlyFaults && doAllCutsBite ? facts.soleCut : nil }
+
+  /// Whether cuts and outages are all that goes wrong, and no node merely starts late.
+  var hasOnlyFaults: Bool {
+    facts.liars.isEmpty && facts.adversary == nil && facts.clocks.isEmpty && facts.diskFaults.isEmpty
+      && facts.messages.lostInAll == facts.messages.lost(to: .partition) + facts.messages.lost(to: .down)
+      && !facts.outages.contains { $0.isFromStart && !$0.stretch.isOpen }
   }
+
+  private var doAllCutsBite: Bool { facts.cuts.allSatisfy { $0.lost > 0 } }
 
   /// Nil where there are more, or none.
   var onlyFault: OnlyFault? {

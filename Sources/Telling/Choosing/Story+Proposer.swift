@@ -20,12 +20,13 @@ extension Story {
   /// Nil where there are several, or the run is no such run.
   var onlyProposer: NodeID? { proposers.count == 1 ? proposers.first : nil }
 
-  /// Where the only fault is a cut that stands between two proposers as one of them decides.
+  /// Where the only cut stands between two proposers as one of them decides, and neither has been out.
   func proposersApart(_ ballots: [Ballot], decision: Decision) -> ProposersApart? {
-    guard proposers.count == 2, proposers.contains(decision.node), facts.faults.count == 1, let cut = facts.cuts.first,
+    guard proposers.count == 2, proposers.contains(decision.node), let cut = facts.soleCut,
       !cut.oneWay, cut.stretch.holds(at: decision.at),
       let rival = ballots.first(where: { $0.proposer != decision.node }),
-      cut.separates(rival.proposer, from: decision.node)
+      cut.separates(rival.proposer, from: decision.node),
+      !facts.outages.contains(where: { proposers.contains($0.node) && $0.stretch.from <= decision.at })
     else { return nil }
     let other = predicament(of: rival.proposer, at: decision.at)
     let own = predicament(of: decision.node, at: decision.at)
@@ -48,15 +49,17 @@ extension Story {
   /// that has no bearing on its ballots, or is not all that has.
   func ballotsUnderFault(_ ballots: [Ballot], decision: Decision?) -> BallotsUnderFault? {
     let asked = facts.requests.filter { $0.at < decision?.at ?? .never }
+    let outages = outagesOfConsequence(until: decision?.at ?? .never)
+    let faults = outages.map(\.stretch) + facts.cuts.map(\.stretch)
     guard let proposer = onlyProposer, facts.chosen == nil || decision != nil, Set(asked.map(\.text)).count == 1,
-      asked[0].at == ballots[0].start, facts.cuts.isEmpty != facts.outages.isEmpty, facts.cuts.count <= 1,
+      asked[0].at == ballots[0].start, facts.cuts.isEmpty != outages.isEmpty, facts.cuts.count <= 1,
       facts.cuts.allSatisfy({ !$0.oneWay && $0.isComplete(among: facts.nodes.count) }),
-      facts.outages.allSatisfy({ $0.kind == .crash && $0.node != proposer }),
+      outages.allSatisfy({ $0.kind == .crash && $0.node != proposer }),
       let at = ballots.dropFirst().first?.start ?? decision?.at,
-      facts.faults.allSatisfy({ $0.from < at && $0.holds(at: at) })
+      faults.allSatisfy({ $0.from < at && $0.holds(at: at) })
     else { return nil }
     let predicament = predicament(of: proposer, at: at)
-    let relief = facts.faults.filter { !$0.isOpen }.map(\.to).min()
+    let relief = faults.filter { !$0.isOpen }.map(\.to).min()
     let fits =
       switch (decision, relief) {
       case (nil, let relief): !predicament.hasQuorum && relief == nil
@@ -68,7 +71,14 @@ extension Story {
       }
     guard fits else { return nil }
     return BallotsUnderFault(
-      ballots: ballots, decision: decision, predicament: predicament, cuts: facts.cuts, outages: facts.outages)
+      ballots: ballots, decision: decision, predicament: predicament, cuts: facts.cuts, outages: outages)
+  }
+
+  /// Beside a cut, another than the proposer counts only if it falls by the `decision`, and the cut alone would leave a quorum.
+  private func outagesOfConsequence(until decision: Instant) -> [Outage] {
+    guard let cut = facts.cuts.first, let proposer = onlyProposer else { return facts.outages }
+    let isConfined = cut.sides.contains { $0.contains(proposer) && $0.count < majority.size }
+    return facts.outages.filter { $0.stretch.from <= decision && ($0.node == proposer || !isConfined) }
   }
 
   private func predicament(of node: NodeID, at instant: Instant) -> Predicament {

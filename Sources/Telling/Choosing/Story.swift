@@ -88,6 +88,9 @@ struct Story {
       case is TakesOffice where draft.at == (headline as? OfficeShared)?.shared.stretch.from: true
       case let split as VotesSplit where split.election == (headline as? SplitVotes)?.lost.first: true
       case is NetworkCut, is LeaderCut: draft.at == cut?.at
+      case let step as TakesStep where facts.dialect.milestones[step.milestone.rank].establishes:
+        draft.at == focus
+          || needsExplaining && !facts.isImported && draft.at > firstFault && instants.contains(draft.at)
       case _ where deposed.contains { $0.stretch.to == draft.at && $0.node == draft.node }: true
       default: draft.at == focus && Self.focus(of: headline, among: [draft]) == focus
       }
@@ -137,7 +140,7 @@ struct Story {
   static func focus(of headline: any Sentence, among remarks: [Draft]) -> Instant? {
     let step =
       (headline as? TakesStep)?.milestone ?? (headline as? TakesStepCutOff)?.milestone
-      ?? (headline as? SuspectsTheRunning)?.end
+      ?? (headline as? SuspectsTheRunning)?.end ?? (headline as? DeclaresRunningDown)?.milestone
     let succession = (headline as? StallCosts)?.interruption.next?.stretch.from
     let said: any Sentence = (headline as? RemarkHeads)?.remark ?? headline
     return remarks.first { remark in
@@ -222,12 +225,12 @@ struct Story {
     return withoutRepeats(drafts.filter { $0.at >= facts.begin && isShown($0.node) && isOfShown($0.sentence) })
   }
 
-  /// Whether chance takes the first lost message from two phases; or the only cut does, before anybody has decided: that loss is why somebody has to take over.
+  /// Whether chance takes the first lost message from two phases; or the only cut or outage does, before anybody has decided: that loss is why somebody has to take over.
   /// Not where its sender or its target is the node that was asked, decides first, and says itself what it misses.
   private var doesFirstLossHoldUpTransaction: Bool {
     guard let first = facts.firstLosses.first else { return false }
     if facts.transaction != nil { return facts.faults.isEmpty && first.cause == .loss }
-    guard facts.nodes.count > 4, facts.commitsOrAborts, onlyTrouble?.cut != nil, milestone() != nil else {
+    guard facts.nodes.count > 4, facts.commitsOrAborts, mainCut != nil || onlyTrouble != nil, milestone() != nil else {
       return false
     }
     let (lost, decision) = (facts.message(first.message), facts.decided[0])

@@ -42,7 +42,7 @@ struct ForbiddenRead: Headline, Remark {
   }
 }
 
-/// "D acknowledges x=1, once D and E have confirmed it", "D answers “2 or 3” to “get x”", "A refuses “x=2”: no quorum", "“x=2” finds A down."
+/// "D acknowledges x=1, once D and E have confirmed it", "D answers “2 and 3” to “get x”", "A refuses “x=2”: no quorum", "“x=2” finds A down."
 struct Answers: Remark {
   let request: ClientRequest
   let answer: ClientRequest.Attempt
@@ -139,20 +139,28 @@ struct ReadsMissedWrite: Headline {
   let read: ClientRequest
 
   func wordings(in words: Wording) -> [String] {
-    [words.name(message.target), "a replica"].map {
-      "The cut keeps \(words.text(write.text, limit: 24)) from \($0), yet a later read finds it"
+    let text = words.text(write.text, limit: 24)
+    guard loss.cause == .partition else {
+      return [words.name(message.target), "A replica"].map {
+        "\($0) is down and misses \(text), yet a later read finds it"
+      }
+        + ["A replica is down and misses a write, yet a read finds it"]
+    }
+    return [words.name(message.target), "a replica"].map {
+      "The cut keeps \(text) from \($0), yet a later read finds it"
     } + ["The cut keeps a write from a replica, yet a read finds it"]
   }
 }
 
-/// "The cut stops no message, and all three requests are served".
-struct CutSparesRequests: Headline {
-  let cut: Cut
+/// "The cut stops no message, and all three requests are served", "H crashes, and is not missed: both requests are served".
+struct FaultSparesRequests: Headline {
+  let fault: OnlyFault
   let done: Count
 
   func wordings(in words: Wording) -> [String] {
     let all = done.number == 2 ? "both" : "all \(Wording.word(done.number))"
-    return ["The cut stops no message, and \(all) requests are served"]
+    guard let outage = fault.outage else { return ["The cut stops no message, and \(all) requests are served"] }
+    return [words.name(outage.node), "A node"].map { "\($0) crashes, and is not missed: \(all) requests are served" }
   }
 }
 
@@ -209,6 +217,22 @@ extension Wording {
 
   func isWrite(_ request: ClientRequest) -> Bool { request.function.map { text($0) } == "write" }
 
-  /// The values in the answer to a read: "1 or 2" has two.
-  func siblings(in read: ClientRequest) -> [String] { text(read.answer).split(separator: " or ").map(String.init) }
+  /// Whether the answer to a read begins or ends with the value of a write, beside another one.
+  func isAtEnd(ofAnswerTo read: ClientRequest, _ write: ClientRequest) -> Bool {
+    guard let value = write.value.map(text) else { return false }
+    return Self.betweenSiblings.contains {
+      text(read.answer).hasPrefix(value + $0) || text(read.answer).hasSuffix($0 + value)
+    }
+  }
+
+  /// Whether the answer to a read is the values of these two writes, in either order.
+  func areSiblings(_ one: ClientRequest, _ other: ClientRequest, inAnswerTo read: ClientRequest) -> Bool {
+    let values = [one, other].compactMap(\.value).map(text)
+    return Self.betweenSiblings.contains {
+      [values.joined(separator: $0), values.reversed().joined(separator: $0)].contains(text(read.answer))
+    }
+  }
+
+  /// The second is that of older timelines.
+  private static let betweenSiblings = [" and ", " or "]
 }

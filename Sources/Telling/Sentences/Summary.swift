@@ -105,7 +105,7 @@ struct Troubles: Sentence {
 
   /// Every trouble counted, where descriptions would take too much room.
   var counts: [String] {
-    var counts = faultCounts
+    var counts = faultCounts.map { $0 == cutCount ? measuredCut ?? $0 : $0 }
     if let adversary { counts.append("\(Wording.count(adversary.count, "message")) held back") }
     let lost = strays == 0 && counts.isEmpty ? doomed : strays
     if lost > 0 { counts.append("\(Wording.count(lost, "message")) \(strays > 0 ? fateOfStrays : "lost")") }
@@ -138,6 +138,14 @@ struct Troubles: Sentence {
   private var cutCount: String {
     let inferred = cuts.allSatisfy { $0.provenance != .logged } ? "apparent " : ""
     return Wording.count(cuts.count, "\(inferred)network cut")
+  }
+
+  /// "one cut of 440 ms"; nil where there are several, or its length is not known.
+  private var measuredCut: String? {
+    guard cuts.count == 1, cuts[0].provenance == .logged, case let stretch = cuts[0].stretch, !stretch.isOpen,
+      !stretch.isEarlier, !stretch.isLater, stretch.begins ?? stretch.ends == nil
+    else { return nil }
+    return "one cut of \(Wording.length(of: stretch))"
   }
 
   private func count(of outages: [Outage], _ kind: Outage.Kind) -> String {
