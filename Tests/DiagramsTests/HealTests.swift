@@ -87,25 +87,57 @@ struct HealTests: SpaceTimeCases {
       let (caption, stop) = (Caption(of: facts), try #require(facts.unwritable.last))
       guard !caption.headline.contains("still believes") else { continue }
       #expect(caption.headline.contains(" \(stop.length)"), "seed \(seed): \(caption.headline)")
+      let reopening = caption.callouts.contains { $0.at == stop.to && $0.text.plain.contains("may broadcast") }
+      #expect(reopening, "seed \(seed)")
       joins += caption.callouts.count { $0.text.plain.contains(/joins .* after the heal/) }
     }
     #expect(joins >= 5)
   }
 
-  @Test func `the refutation of SWIM is enlarged beside the probe, and a line that says alive ends a ribbon`() throws {
-    let events = ["at: 200ms, partition: [[etcd-2], [others]]", "at: 950ms, heal: all"]
-    var alive = 0
+  @Test func `a verdict long before the heal is enlarged with the probe that has led to it`() throws {
+    let events = ["at: 200ms, partition: [[etcd-2], [others]]", "at: 1300ms, heal: all"]
     for seed in 0..<10 as Range<UInt64> {
+      let scene = try scene(ownRun(of: "swim", seed: seed, seconds: 2, events))
+      func verdicts(in scene: Scene) -> Int { words(in: scene) { $0.style == "stage" }.count { $0.hasSuffix("dead") } }
+      #expect(verdicts(in: scene) > verdicts(in: overview(of: scene)), "seed \(seed)")
+      // The wait between the two is a tear.
+      #expect(words(in: scene) { $0.kind == .foldText }.contains { $0.contains("suspicion") }, "seed \(seed)")
+      expectTruth(of: scene, "seed \(seed)")
+    }
+  }
+
+  @Test func `a proposer that was cut off is seen to adopt the value of its rival`() throws {
+    let events = [
+      "at: 5ms, partition: [[etcd-1], [others]]", "at: 10ms, propose: x, to: etcd-1",
+      "at: 90ms, propose: y, to: etcd-3",
+      "at: 300ms, heal: all",
+    ]
+    for seed in 0..<10 as Range<UInt64> {
+      let run = try ownRun(of: "paxos", seed: seed, seconds: 1, events)
+      let facts = RunFacts(of: run, in: library)
+      #expect(Caption(of: facts).headline.hasPrefix("etcd-3 decides y; etcd-1, asked for x,"), "seed \(seed)")
+      let proposal = try #require(facts.leaderships.last).stretch.from
+      #expect(try isEnlarged(NodeID(0), at: proposal, of: run, in: scene(run)), "seed \(seed)")
+    }
+  }
+
+  @Test func `the refutation of SWIM has its line, and one that says alive ends a ribbon`() throws {
+    var alive = 0
+    for seed in 0..<20 as Range<UInt64> {
+      // The earlier heal comes about as soon as the verdict.
+      let events = ["at: 200ms, partition: [[etcd-2], [others]]", "at: \(seed < 10 ? 950 : 760)ms, heal: all"]
       let run = try ownRun(of: "swim", seed: seed, seconds: 2, events)
       let (scene, facts) = (try scene(run), RunFacts(of: run, in: library))
+      let suspect = try #require(Caption(of: facts).suspect)
       let refutation = try #require(
-        facts.milestones.first { $0.node == NodeID(1) && run.text($0.text).contains("refutes") })
-      #expect(isEnlarged(refutation.node, at: refutation.at, of: run, in: scene), "seed \(seed)")
+        facts.milestones.first { $0.node == suspect && run.text($0.text).contains("refutes") })
+      let news = run.events.first { $0.kind == .receive && $0.node == refutation.node && $0.time == refutation.at }
+      #expect(drawn(in: scene).contains(Int(try #require(news).message.index)), "seed \(seed)")
       #expect(drawn(in: scene).contains { run.text(run.messages[$0].type) == "ping-req" }, "seed \(seed)")
       for (tag, text) in texts(in: scene, where: { $0.kind == .label }) where text.string.hasSuffix("is alive") {
         guard let arrival = run.events.first(where: { $0.kind == .receive && Int($0.message.index) == tag.message })
         else { continue }
-        let steps = facts.milestones.filter { $0.node == arrival.node && $0.at == arrival.time && $0.peer == NodeID(1) }
+        let steps = facts.milestones.filter { $0.node == arrival.node && $0.at == arrival.time && $0.peer == suspect }
         #expect(steps.contains { run.text($0.text).contains(/is alive|no longer suspects/) }, "seed \(seed)")
         alive += 1
       }

@@ -101,7 +101,7 @@ struct OutcomeTests: SpaceTimeCases {
         "at: 700ms, heal: all",
       ]
       let scene = try scene(ownRun(of: "paxos-commit", seed: seed, seconds: 1, events)) { $0.orientation = .right }
-      #expect(scene.saysWhole("it lacks \(nodes - 4) of \(nodes - 3) votes"), "seed \(seed)")
+      #expect(scene.saysWhole(" lacked \(nodes - 4) of \(nodes - 3) votes"), "seed \(seed)")
       #expect(scene.saysWhole("in place of the leader, \(leader)"), "seed \(seed)")
       #expect(scene.saysWhole("calls for the votes once it has the first"), "seed \(seed)")
       #expect(ribbons(in: scene).contains { $0.words == "is not asked: no vote" }, "seed \(seed)")
@@ -120,7 +120,7 @@ struct OutcomeTests: SpaceTimeCases {
       ]
       let run = try ownRun(of: "quorum-store", seed: seed, nodes: 5, seconds: 1, events)
       let facts = RunFacts(of: run, in: library)
-      guard !facts.requests[1].succeeded, run.text(facts.requests[2].answer).contains(" or ")
+      guard !facts.requests[1].succeeded, run.text(facts.requests[2].answer).contains(" and ")
       else { continue }
       found += 1
       let scene = try scene(run) { $0.orientation = .right }
@@ -134,10 +134,10 @@ struct OutcomeTests: SpaceTimeCases {
   func `the ballot that decides beside a rival behind the cut is enlarged to its end, and who misses its news says so`()
     throws
   {
+    // After a heal, the rival would adopt the value, and that would be enlarged.
     let events = [
       "at: 10ms, propose: x, to: etcd-1", "at: 17ms, partition: [[etcd-1, etcd-2], [others]]",
       "at: 120ms, propose: y, to: etcd-4",
-      "at: 420ms, heal: all",
     ]
     for seed in 0..<10 as Range<UInt64> {
       let run = try ownRun(of: "paxos", seed: seed, seconds: 1, events)

@@ -52,7 +52,9 @@ struct LongChain {
     let verdict = steps.map(\.at).reduce(goal.at, max)
     let near = (verdict - story.typicalLatency * CausalChains.reach)...(verdict + story.typicalLatency * 4)
     let news = story.showsOpinions && !hasAllRemarks ? story.bringersOfNews(among: story.arrows) : []
-    lines = Array(Set(lines + sequel + news.filter { near.contains($0.end) })).inOrderOfSending
+    // Without the message that is lost, nothing would say why the others wait.
+    let lost = hasAllRemarks ? story.arrows.filter { story.isToldLost($0) && cast.contains($0.source) } : []
+    lines = Array(Set(lines + sequel + lost + news.filter { near.contains($0.end) })).inOrderOfSending
     let own =
       lines.flatMap { [$0.start, $0.end] } + timeouts.flatMap { [$0.setting.at, $0.expiry.at] } + steps.map(\.at)
     guard (2...CausalChains.crowd).contains(lines.count), let first = own.min(), let last = own.max(),
@@ -60,7 +62,8 @@ struct LongChain {
     else { return nil }
     // One whose messages are not drawn would be a sign alone between two more bands.
     remarks = (hasAllRemarks ? story.told : []).filter { remark in
-      story.isFault(at: remark.at) || remark.node.map { steps.contains(NodeStep(node: $0, at: remark.at)) } ?? true
+      story.isFault(at: remark.at) || remark.tellsLoss && lost.contains { $0.end == remark.at }
+        || remark.node.map { steps.contains(NodeStep(node: $0, at: remark.at)) } ?? true
         || story.localEvents.contains { $1.time == remark.at && [.request, .response].contains($1.kind) }
     }
     (self.lines, instants) = (lines, own + remarks.map(\.at))

@@ -12,7 +12,7 @@ extension Passage {
   static func climax(of story: DrawnRun) -> Passage? {
     let chains = CausalChains(in: story)
     let harmless = story.showsHoldings ? story.firstFault : nil
-    let onset = story.arrows.first { $0.fate == .lost(.partition) }?.start ?? harmless ?? story.from
+    let onset = story.arrows.first(where: \.isDoomed)?.start ?? harmless ?? story.from
     // A remark on all nodes stands at whichever of them is last.
     let told = story.toldByWeight.filter { $0.at >= onset && $0.node != nil }.compactMap(chains.step)
     let word = story.facts.decided.map { NodeStep(node: $0.node, at: $0.at) }.filter(story.isWordOfManager)
@@ -42,6 +42,7 @@ extension Passage {
         climax = both
       }
     }
+    climax.arrows.formUnion(story.lastWords(after: climax.arrows))
     let spans = climax.spans
     return Passage(
       window: ZoomWindow(from: spans[0].from, to: spans.map(\.to).reduce(.zero, max)),
@@ -151,6 +152,17 @@ extension DrawnRun {
   fileprivate func bringsLateDecision(_ answer: Arrow) -> Bool {
     answer.start > facts.cuts[0].stretch.to && facts.cuts[0].separates(answer.source, from: answer.target)
       && facts.decided.dropFirst().contains { $0.node == answer.target && $0.at == answer.end }
+  }
+
+  /// The messages that leave as one of `lines` arrives, and on which a node that has a part in those decides: its sign would have no cause.
+  fileprivate func lastWords(after lines: Set<Arrow>) -> [Arrow] {
+    let heard = lines.filter { !$0.isLost }
+    let (steps, cast) = (Set(heard.map(\.arrival)), Set(heard.flatMap { [$0.source, $0.target] }))
+    return arrows.filter {
+      $0.fate == .received && steps.contains($0.departure) && cast.contains($0.target) && contains($0.end)
+        && facts.decidedFirst(by: $0.source) == $0.start && facts.decidedFirst(by: $0.target) == $0.end
+        && $0.end - $0.start < typicalLatency * 2
+    }
   }
 
   /// Whether a node that decides late says so to one that has decided before it.

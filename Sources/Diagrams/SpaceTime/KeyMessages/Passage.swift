@@ -127,11 +127,11 @@ struct Passage {
     return passage
   }
 
-  /// The same from the crash before it on, where that is all that is told beside it; nil where more is.
+  /// The same from the crash before it on, where that is all that is told beside it; nil where more is, or many nodes look for a leader meanwhile.
   func fromCrash(in overview: Overview) -> Passage? {
     let story = overview.story
     guard !story.keepsEnds, let crash = story.firstFault, story.facts.outages.count == 1, story.facts.cuts.isEmpty,
-      crash < window.from,
+      crash < window.from, !story.mayRearrange || LeaderSearch(in: story, Causality(story)) == nil,
       story.facts.outages[0].stretch.isOpen, story.facts.requests.isEmpty,
       overview.callouts.allSatisfy({ $0.at == crash || window.contains($0.at) })
     else { return nil }

@@ -3,12 +3,12 @@ import Telling
 import Timelines
 
 /// What the strip of a run shows where, whose ribbons follow one suspect across a cut until it is cleared. The overview has the waits to scale.
-/// Below it, on the same lanes, are the probe that fails and the news that ends the case.
+/// Below it is the probe that fails: up to the verdict, or beside the news that ends the case where these come first or soon after.
 struct CaseStrip {
   /// With its lanes in their order.
   let overview: Overview
   let bystanders: Bystanders?
-  /// Side by side.
+  /// One, or two side by side.
   let zooms: [ZoomPanel]
   /// The messages that the overview draws.
   let lines: [Arrow]
@@ -30,24 +30,55 @@ struct CaseStrip {
     guard let suspicion = chains.toldSteps.first(where: story.isSuspicion),
       news.contains(where: { $0.target == suspect })
     else { return nil }
-    let whole = chains.chain(to: suspicion)
-    let core = Set(news.flatMap { [$0.source, $0.target] } + plain.callouts.compactMap(\.node) + [suspect])
+    let whole = Self.lastProbe(of: suspect, by: suspicion.node, in: chains.chain(to: suspicion))
+    let told = plain.callouts.filter { !$0.tellsFallOrReturn }.compactMap(\.node)
+    let core = Set(news.flatMap { [$0.source, $0.target] } + told + [suspect])
     let asked = whole.filter { $0.source == suspicion.node && $0.target != suspect }
     let wanted = asked.contains { !$0.isLost } ? Self.helpers : 1
-    let added = asked.sorted { !$0.isLost && $1.isLost }.map(\.target).filter { !core.contains($0) }
-    let cast = core.union(added.prefix(max(wanted - asked.count { core.contains($0.target) }, 0)))
-    let probe = whole.filter { cast.contains($0.source) && cast.contains($0.target) }
+    // Beside a request that arrives, one that the wall stops would only add an empty lane.
+    let futile = wanted == Self.helpers ? asked.filter(\.isLost) : []
+    let helpers = asked.filter { !futile.contains($0) }.map(\.target)
+    let cast = core.union(
+      helpers.filter { !core.contains($0) }.prefix(max(wanted - helpers.count(where: core.contains), 0)))
+    let probe = whole.filter { cast.contains($0.source) && cast.contains($0.target) && !futile.contains($0) }
 
     let lanes = plain.ordered(as: plain.order.filter(cast.contains)).untangled(for: probe + news).order
-    guard probe.count > 1, let (arranged, row) = Self.arranged(plain, around: lanes),
-      let zooms = Self.enlargements(of: probe, beside: news, on: lanes, under: plain)
-    else { return nil }
+    guard probe.count > 1, let (arranged, row) = Self.arranged(plain, around: lanes) else { return nil }
+    let trial = Self.enlargement(of: probe, untilVerdictBefore: news, on: lanes, under: plain)
+    guard let zooms = trial.map({ [$0] }) ?? Self.enlargements(of: probe, beside: news, on: lanes, under: plain) else {
+      return nil
+    }
     (overview, bystanders, self.zooms) = (arranged, row, zooms)
     let above = arranged.order.filter { row?.nodes.contains($0) != true }
     let probes = plain.arrows.filter {
       $0.messageClass == .append && above.contains($0.source) && !plain.isCrowdedOut($0, on: above)
     }
-    lines = StoppedLines(among: probes.filter(above.joins), on: above, of: story).besideWalls(on: plain.time)
+    let stopped = StoppedLines(among: probes.filter(above.joins), on: above, of: story).besideWalls(on: plain.time)
+    lines = (stopped + (trial == nil ? [] : news)).inOrderOfSending
+  }
+
+  /// The timer of a period leads back to the probe before, which was of another node.
+  private static func lastProbe(of suspect: NodeID, by prober: NodeID, in chain: [Arrow]) -> [Arrow] {
+    let start = chain.last { $0.target == suspect && $0.source == prober }?.start ?? .zero
+    return chain.filter { $0.start >= start }
+  }
+
+  /// From the probe to the verdict of which the headline tells, on the lanes that have a part in that; nil where there is none well before the news.
+  private static func enlargement(
+    of probe: [Arrow], untilVerdictBefore news: [Arrow], on lanes: [NodeID], under overview: Overview
+  ) -> ZoomPanel? {
+    let (story, latency) = (overview.story, overview.story.typicalLatency)
+    guard let begin = probe.map(\.start).min(), let end = probe.map(\.end).max(), let first = news.map(\.start).min(),
+      let verdict = story.caption.focus, end < verdict, verdict <= first - latency * reachOfVerdict
+    else { return nil }
+    let window = ZoomWindow(from: max(begin - latency, story.from), to: verdict + latency * 3)
+    let told = overview.callouts.filter { window.contains($0.at) && !$0.tellsFallOrReturn }
+    let cast = probe.flatMap { [$0.source, $0.target] } + told.compactMap(\.node)
+    // The ribbon of the verdict needs room for its words.
+    let room = (1...3).map { verdict + latency * $0 }
+    return ZoomPanel(
+      chain: probe, at: probe.flatMap { [$0.start, $0.end] } + told.map(\.at) + room, in: window, of: story,
+      order: lanes.filter(cast.contains), start: overview.time.start, width: overview.options.width)
   }
 
   /// These lanes in their order; the other nodes of one side share a row if they are several, and else keep their lanes at the ends.
@@ -57,8 +88,10 @@ struct CaseStrip {
     let last = others.filter { !first.contains($0) }
     guard !last.contains(where: { cut.separates($0, from: lanes[lanes.count - 1]) }) else { return nil }
     let all = plain.ordered(as: first + lanes + last)
-    guard max(first.count, last.count) > 1,
-      let (fewer, row) = all.narrowedKeepingOrder(to: first.count > last.count ? lanes + last : first + lanes)
+    // A row would show a node that falls as running.
+    let (above, below) = (first.filter(plain.story.runsThroughout), last.filter(plain.story.runsThroughout))
+    let shared = above.count > below.count ? above : below
+    guard shared.count > 1, let (fewer, row) = all.narrowedKeepingOrder(to: all.order.filter { !shared.contains($0) })
     else { return (all, nil) }
     return (fewer, row)
   }

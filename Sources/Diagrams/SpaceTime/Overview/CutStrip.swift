@@ -4,12 +4,12 @@ import Telling
 import Timelines
 
 /// What the strip of a commit or a store with one cut shows where. The overview has the wall to scale, and ribbons for what each node is left with;
-/// the ``Passage/climax(of:)`` is enlarged below, on the same lanes.
+/// the ``Passage/climax(of:)`` is enlarged below, on the same lanes; or drawn in the overview, where it takes most of that.
 struct CutStrip {
   /// With its lanes in their order.
   let overview: Overview
   let bystanders: Bystanders?
-  let zoom: ZoomPanel
+  let zoom: ZoomPanel?
   /// The messages that the overview draws.
   let lines: [Arrow]
 
@@ -22,11 +22,10 @@ struct CutStrip {
   /// As a rule.
   private static let mostRemarks = 5
 
-  /// Nil where more goes wrong than the cut, the run has no outcomes, or no climax.
+  /// Nil where more goes wrong than the cut and two outages, the run has no outcomes, or no climax.
   init?(of whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
     guard whole.sparesCrowds || whole.mayRearrange, !whole.keepsEnds, (5...12).contains(whole.timeline.nodes.count),
-      whole.facts.faults.count == 1,
-      whole.facts.cuts.first?.isComplete(among: whole.timeline.nodes.count) == true, whole.facts.notes.isEmpty,
+      whole.facts.soleCut?.isComplete(among: whole.timeline.nodes.count) == true, whole.facts.notes.isEmpty,
       options.nodes.isEmpty, !whole.facts.hasGroups, whole.arrows.count <= SpaceTimeFigure.mostArrows,
       !whole.arrows.contains(where: \.isLostByChance), var story = whole.withOutcomes?.untilSettled,
       let climax = Passage.climax(of: story)
@@ -40,10 +39,13 @@ struct CutStrip {
     let arranged = few == nil && !alike.isEmpty ? Self.arranged(plain, for: climax) : fewer
     let needed = Self.lanes(of: climax.among(arranged.order, in: story), in: arranged)
     guard plain.time.folds.isEmpty,
-      let zoom = arranged.wholeEnlargement(of: climax.among(needed, in: story)),
-      zoom.frame.time.scale >= Self.leastEnlargement * plain.time.scale
+      let zoom = arranged.wholeEnlargement(of: climax.among(needed, in: story))
     else { return nil }
-    (bystanders, self.zoom, lines) = (few?.1, zoom, Self.lines(of: arranged, above: zoom))
+    let isLarger = zoom.frame.time.scale >= Self.leastEnlargement * plain.time.scale
+    guard isLarger || plain.slant >= 2 * Self.leastSlant else { return nil }
+    let above = Self.lines(of: arranged, above: zoom)
+    (bystanders, self.zoom) = (few?.1, isLarger ? zoom : nil)
+    lines = isLarger ? above : Array(Set(above + zoom.arrows)).inOrderOfSending
     let told = (few?.0 ?? arranged).explaining(only: lines.filter { !$0.isLost } + zoom.arrows)
     overview = told.with(Self.fewest(of: told.callouts, in: story))
   }
@@ -65,13 +67,21 @@ struct CutStrip {
     return remarks.filter { !dropped.contains($0) }
   }
 
-  /// Untangled for the climax and for the first message that the wall stops. That one runs down, away from the arrows of clients.
+  /// Untangled for the climax and for the first message that the wall stops. The arrows of clients point up, and at the wall they would seem to
+  /// die there: the side with fewer of them beside it stands below. Else that first message runs down.
   private static func arranged(_ overview: Overview, for climax: Passage) -> Overview {
     let between = overview.arrows.filter(overview.order.joins)
-    let first = between.first(where: overview.story.isToldLost) ?? between.first { $0.fate == .lost(.partition) }
+    let stopped = between.filter { $0.fate == .lost(.partition) }
+    // A call is seen to die whoever stands behind the wall; a vote only if its sender does.
+    let vote = stopped.first { $0.messageClass == .yes && $0.target == stopped[0].source }
+    let first = between.first(where: overview.story.isToldLost) ?? vote ?? stopped.first
     let heard = climax.arrows.filter { !$0.isLost && overview.order.joins($0) }
     let lanes = overview.untangled(for: heard + [first].compactMap(\.self)).order
-    return overview.ordered(as: first.map(lanes.way) ?? 0 < 0 ? lanes.reversed() : lanes)
+    let facts = overview.story.facts
+    let answered = facts.requests.compactMap(\.answered).filter { facts.cuts[0].stretch.holds(at: $0.at) }.map(\.node)
+    let beside = zip(lanes, lanes.dropFirst()).first { facts.cuts[0].separates($0, from: $1) }
+    let lead = beside.map { above, below in answered.count { $0 == above } - answered.count { $0 == below } } ?? 0
+    return overview.ordered(as: (lead != 0 ? lead : first.map(lanes.way) ?? 0) < 0 ? lanes.reversed() : lanes)
   }
 
   /// The nodes on one side of the cut that decide or stay silent after the same stages as another, and have no client, no remark and no part in one; none, or two at least.
@@ -81,7 +91,8 @@ struct CutStrip {
       overview.callouts.compactMap(\.node) + overview.nodes(namedIn: overview.callouts.filter { $0.node != nil })
     let causality = Causality(story)
     let movers = climax.arrows.filter { told.contains($0.target) && causality.changesReceiver($0) }.map(\.source)
-    let named = Set(told + movers + story.facts.requests.flatMap(\.attempts).map(\.node))
+    let named = Set(
+      told + movers + story.facts.outages.map(\.node) + story.facts.requests.flatMap(\.attempts).map(\.node))
     // Who does not decide may be one of those whose answers are counted.
     let deciders = overview.order.filter { story.facts.decidedFirst(by: $0) != nil || story.staysSilent($0) }
     let ways = story.facts.cuts[0].sides.map { side -> [NodeID] in
@@ -103,16 +114,18 @@ struct CutStrip {
     let (story, order) = (overview.story, overview.order)
     let heard = passage.arrows.filter { !$0.isLost }.map(\.target)
     var needed = Set(heard + passage.arrows.map(\.source))
-    needed.formUnion(overview.callouts.filter { passage.window.contains($0.at) }.compactMap(\.node))
+    let told = overview.callouts.filter { passage.window.contains($0.at) && !$0.tellsFallOrReturn }
+    needed.formUnion(told.compactMap(\.node) + passage.arrows.filter { $0.fate == .lost(.down) }.map(\.target))
     let cut = story.facts.cuts[0]
     if cut.stretch.from < passage.window.to, passage.window.from < cut.stretch.to {
       needed.formUnion(zip(order, order.dropFirst()).filter { cut.separates($0, from: $1) }.flatMap { [$0, $1] })
     }
-    // One lane less is no gain, and the plots would differ.
-    return needed.count + 1 < order.count ? order.filter(needed.contains) : order
+    // One lane less is no gain, and the plots would differ; but a fall that has no part in it would take two tears.
+    let falls = story.facts.outages.contains { !needed.contains($0.node) && passage.window.contains($0.stretch.from) }
+    return needed.count + 1 < order.count || falls ? order.filter(needed.contains) : order
   }
 
-  /// What the wall stops, as far as it stands apart; and of what is not enlarged, the messages that bring a remark about and, where they
+  /// What the wall stops, as far as it stands apart, and what a remark says that a fallen node misses; and of what is not enlarged, the messages that bring a remark about and, where they
   /// are slanted, the requests and words that change their receivers.
   private static func lines(of overview: Overview, above zoom: ZoomPanel) -> [Arrow] {
     let (story, time, lanes) = (overview.story, overview.time, overview.order)
@@ -133,7 +146,8 @@ struct CutStrip {
       let isEnlarged = zoom.part.contains(line.end) && !zoom.frame.time.isFolded(line.end)
       return !isEnlarged && (news.contains(line) || changes && !line.isAnswer && overview.slant >= leastSlant)
     }
-    return (stopped + heard).inOrderOfSending
+    let missed = between.filter { $0.fate == .lost(.down) && story.isToldLost($0) && !zoom.arrows.contains($0) }
+    return (stopped + heard + missed).inOrderOfSending
   }
 }
 

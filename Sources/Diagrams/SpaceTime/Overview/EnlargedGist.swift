@@ -71,8 +71,8 @@ struct EnlargedGist {
   private init?(ballotInPlaceOf weightiest: Passage, of gist: Gist, in plain: Overview) {
     let (story, facts) = (plain.story, plain.story.facts)
     let adopter = story.told.first { $0.tellsAdoption && $0.at == story.caption.focus }?.node
-    guard story.mayRearrange, !story.keepsEnds, story.dialect.capabilities.has(.decree), facts.faults.count == 1,
-      let cut = facts.cuts.first, let decision = facts.decided.first(where: { $0.node == adopter ?? $0.node }),
+    guard story.mayRearrange, !story.keepsEnds, story.dialect.capabilities.has(.decree),
+      let cut = facts.soleCut, let decision = facts.decided.first(where: { $0.node == adopter ?? $0.node }),
       !story.arrows.contains(where: \.isLostByChance), var passage = Passage.ballot(of: decision, in: story)
     else { return nil }
     let isAfterHeal = cut.stretch.to < passage.window.from - story.typicalLatency

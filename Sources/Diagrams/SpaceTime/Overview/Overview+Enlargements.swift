@@ -164,6 +164,7 @@ extension Overview {
     var needed = Set(order.first == side.first ? side.suffix(2) : side.prefix(2))
     needed.formUnion(Set(side).subtracting(story.facts.decided.map(\.node)))
     needed.formUnion(story.facts.elections.flatMap(\.candidates) + story.facts.notes.compactMap(\.node))
+    needed.formUnion(story.facts.outages.map(\.node))
     needed.formUnion(story.facts.requests.flatMap(\.attempts).map(\.node))
     needed.formUnion(callouts.filter { !zoom.part.contains($0.at) }.compactMap(\.node))
     let lanes = order.filter { needed.contains($0) || !side.contains($0) }

@@ -54,7 +54,7 @@ struct StripForm {
     (self.zooms, votes, self.lines, ticks) = (zooms, nil, lines, RoundTicks())
     leftOut = Legend.entry(
       counting: whole.arrows.filter { !lines.contains($0) }, of: whole.facts,
-      besides: overview.story.endsLeftOut(of: whole), opening: Self.opening(of: overview, isEnlarged: true))
+      besides: overview.story.endsLeftOut(of: whole), opening: Self.opening(of: overview, isEnlarged: !zooms.isEmpty))
   }
 
   private init(plainly plain: Overview, in whole: DrawnRun) {
@@ -103,8 +103,8 @@ struct StripForm {
   /// Nil where the run makes no ``CutStrip``.
   init?(aroundCutOf whole: DrawnRun, _ options: FigureOptions, _ canvas: Canvas) {
     guard let plan = CutStrip(of: whole, options, canvas) else { return nil }
-    self.init(plan.overview, plan.bystanders, drawing: plan.lines, above: [plan.zoom], in: whole)
-    alone = PassageForm(plan.zoom, under: overview, in: whole)
+    self.init(plan.overview, plan.bystanders, drawing: plan.lines, above: [plan.zoom].compactMap(\.self), in: whole)
+    alone = plan.zoom.flatMap { [overview] in PassageForm($0, under: overview, in: whole) }
   }
 
   /// Nil where the run is of no ``Rumor``.
@@ -143,14 +143,14 @@ struct StripForm {
     let closer = story.showsGist && !zooms.isEmpty ? least : gap
     let ofRumor = story.isRumor && lanes <= Self.mostRoomyLanes ? max(gap, Self.gapOfRumor) : nil
     let isAroundCut =
-      story.showsOutcomes || story.suspectOfRibbons != nil && zooms.count == 2
-      || story.cutOfLoneLeader != nil && !story.showsGist && !zooms.isEmpty
+      story.showsOutcomes && (story.showsGist || !zooms.isEmpty)
+      || (story.suspectOfRibbons != nil || story.cutOfLoneLeader != nil && !story.showsGist) && !zooms.isEmpty
     let own = story.followsAcceptor ? Self.gapOfDuel : isAroundCut ? Self.gapAroundCut(lanes) : ofRumor
     let frame = overview.frame(gap: own ?? min(gap, closer), bystanders: bystanders)
     let isNamedOnce = story.hasRoutineReplies && !story.showsKeyMessages || story.showsDecisive
     var style = overview.style(
       ribbon: Metrics.rightRibbon,
-      labels: story.followsAcceptor || story.showsOutcomes
+      labels: story.followsAcceptor || story.showsOutcomes && isAroundCut
         ? .rare : !zooms.isEmpty && !story.showsDecisive ? .none : isNamedOnce ? .rare : .all,
       hasBars: false,
       below: top)
@@ -193,7 +193,7 @@ struct StripForm {
   private func reading(from witness: NodeID?) -> String {
     guard story.showsKeyMessages || story.showsDecisive && zooms.isEmpty, !leftOut.isEmpty else { return "" }
     // The enlargement says so itself.
-    if story.showsOutcomes { return "" }
+    if story.showsOutcomes, story.showsGist || !zooms.isEmpty { return "" }
     return story.reading(from: witness)
   }
 

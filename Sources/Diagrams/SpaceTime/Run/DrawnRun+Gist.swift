@@ -285,11 +285,12 @@ extension DrawnRun {
     facts.leaderships.contains { $0.node == step.node && $0.stretch.from == step.at }
   }
 
-  /// In a gist or among primaries that fear no liars, of five nodes and more: the cut that is their only fault, where one node leads for all of it.
+  /// In a gist or among primaries that fear no liars, of five nodes and more: their only cut, where one node leads for all of it, and two outages
+  /// at most strike nodes that never lead.
   var cutOfLoneLeader: Cut? {
     guard showsGist || showsIncidents && facts.hasFaultsAmongPrimaries && dialect.faulty == nil, mayRearrange,
       !dialect.capabilities.has(.decree),
-      facts.faults.count == 1, let cut = facts.cuts.first
+      let cut = facts.soleCut, Set(facts.outages.map(\.node)).isDisjoint(with: facts.leaderships.map(\.node))
     else { return nil }
     let leads = facts.leaderships.filter { $0.stretch.from < cut.stretch.to && cut.stretch.from < $0.stretch.to }
     return leads.count == 1 && leads[0].stretch.holds(at: cut.stretch.from) && leads[0].stretch.to >= cut.stretch.to

@@ -57,7 +57,8 @@ extension DrawnRun {
   /// Those of `arrows` upon which a node takes a step that a remark tells of.
   func bringersOfNews(among arrows: [Arrow]) -> [Arrow] {
     arrows.filter { arrow in
-      arrow.fate == .received && !arrow.isDuplicate && told.contains { $0.at == arrow.end && $0.node == arrow.target }
+      arrow.fate == .received && !arrow.isDuplicate && !isFault(at: arrow.end)
+        && told.contains { $0.at == arrow.end && $0.node == arrow.target }
     }
   }
 
@@ -69,11 +70,12 @@ extension DrawnRun {
       && stages.contains { $0.node == arrow.target && ($0.from == arrow.end || $0.to == arrow.end) }
   }
 
-  /// "ack: holds C dead", "ping: C is alive": what its sender makes of the suspect, where that is news to its receiver. How much else
-  /// it carries is no matter.
+  /// "ack: holds C dead", "ping: C is alive": what its sender makes of the suspect, where that is news to its receiver. What else
+  /// a message carries is no matter.
   func words(ofNewsIn arrow: Arrow) -> [String] {
-    guard let suspect = suspectOfRibbons, turnsOpinion(arrow) || !bringersOfNews(among: [arrow]).isEmpty else {
-      return []
+    guard let suspect = suspectOfRibbons else { return [] }
+    guard turnsOpinion(arrow) || !bringersOfNews(among: [arrow]).isEmpty else {
+      return arrow.detail.isEmpty ? [] : [arrow.type]
     }
     let name = name(of: suspect, within: Self.longestName)
     let stage = stages.first { $0.node == arrow.source && $0.from <= arrow.start && arrow.start < $0.to }
@@ -95,7 +97,11 @@ extension DrawnRun {
       return remarks.isEmpty || suspectOfRibbons.map(suspects.contains) == false
     }
     guard case .milestone = sign.kind else { return false }
-    if let suspect = suspectOfRibbons, facts.milestones[sign.source].peer == suspect, isOnRibbon { return true }
+    if let suspect = suspectOfRibbons {
+      let peer = facts.milestones[sign.source].peer
+      // A remark on a node that wakes is not on what that node makes of itself or of others then.
+      if peer == suspect ? isOnRibbon : sign.node != suspect { return true }
+    }
     // One message may bring several news.
     let deed = timeline.text(facts.milestones[sign.source].text).prefix { $0 != ":" }
     let isOneOfSeveral = facts.milestones.count { $0.at == sign.at && $0.node == sign.node && isMarked($0) } > 1

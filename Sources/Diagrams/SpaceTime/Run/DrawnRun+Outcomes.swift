@@ -29,19 +29,27 @@ extension DrawnRun {
         Stage(of: vote.node, from: $0.from, to: $0.to, .trying, ["\(prepared): has to wait", prepared])
       }
     }
-    return waits + silences + unasked + tallies + ends
+    let idle = nodes.filter(isOutsider).map {
+      Stage(of: $0, from: from, to: to, .plain, ["is not needed: nothing is sent to it", "not needed"])
+    }
+    return waits + silences + unasked + tallies + ends + (facts.decided.isEmpty ? [] : idle)
   }
 
-  /// Of each node whose call to vote the cut stops, and that says nothing: from then until it decides. That vote is what others miss.
+  /// Of each node whose call to vote is lost, and that says nothing: from then until it decides. That vote is what others miss.
   private var silences: [Stage] {
     guard let call = arrows.first(where: { $0.messageClass == .ask }), isCallForVotes(call, Causality(self)) else {
       return []
     }
-    return arrows.filter { $0.departure == call.departure && $0.isLost }.compactMap { lost in
-      let end = facts.decided.first { $0.node == lost.target }?.at ?? to
-      guard lost.end < end, !arrows.contains(where: { $0.source == lost.target && $0.start < end }) else { return nil }
-      return Stage(of: lost.target, from: lost.end, to: end, .plain, ["misses the call: no vote", "no vote"])
+    return arrows.filter { $0.departure == call.departure && $0.isLost }.compactMap {
+      silence(of: $0.target, since: $0.end, because: "misses the call")
     }
+  }
+
+  /// Until it decides; nil where it says anything before that.
+  private func silence(of node: NodeID, since start: Instant, because reason: String) -> Stage? {
+    let end = facts.decidedFirst(by: node) ?? to
+    guard start < end, !arrows.contains(where: { $0.source == node && $0.start < end }) else { return nil }
+    return Stage(of: node, from: start, to: end, .plain, ["\(reason): no vote", "no vote"])
   }
 
   /// Where the cut stops the first vote, which would have set off the call for the others: of each node that is told the outcome without
@@ -52,11 +60,7 @@ extension DrawnRun {
       !arrows.contains(where: { $0.messageClass == .ask && isCallForVotes($0, causality) && !$0.term.isKnown }),
       let word = facts.decided.first.map({ NodeStep(node: $0.node, at: $0.at) })
     else { return [] }
-    return (causality.sent[word] ?? []).map(\.target).compactMap { node in
-      let end = facts.decided.first { $0.node == node }?.at ?? to
-      guard lost.end < end, !arrows.contains(where: { $0.source == node && $0.start < end }) else { return nil }
-      return Stage(of: node, from: lost.end, to: end, .plain, ["is not asked: no vote", "no vote"])
-    }
+    return (causality.sent[word] ?? []).compactMap { silence(of: $0.target, since: lost.end, because: "is not asked") }
   }
 
   /// Of each node that the cut keeps from the news of a decision, while it is nothing but an acceptor that does not know.
@@ -140,8 +144,8 @@ extension DrawnRun {
 
   /// The gist of one value and one cut among five nodes and more, with a ribbon from each decision on, and for who has accepted it or misses it; any other run as it is.
   var withDecisions: DrawnRun {
-    guard showsGist, mayRearrange, !keepsEnds, dialect.capabilities.has(.decree), facts.faults.count == 1,
-      facts.cuts.count == 1, facts.decisions.count == 1, facts.diskFaults.isEmpty,
+    guard showsGist, mayRearrange, !keepsEnds, dialect.capabilities.has(.decree), facts.soleCut != nil,
+      facts.decisions.count == 1, facts.diskFaults.isEmpty,
       Set(facts.decided.map(\.node)).count == facts.decided.count
     else { return self }
     var story = self
@@ -194,11 +198,15 @@ extension DrawnRun {
     }
   }
 
-  /// Of a node that is cut off from most others and has no part in any message: all the time. That is why its absence may cost nothing.
+  /// Whether it is cut off from most others and has no part in any message. That is why its absence may cost nothing.
+  private func isOutsider(_ node: NodeID) -> Bool {
+    !timeline.messages.contains { $0.source == node || $0.target == node }
+      && facts.cuts.contains { $0.sides.contains { $0.contains(node) && $0.count * 2 < timeline.nodes.count } }
+  }
+
+  /// Of an outsider in a store: all the time.
   private func outsider(_ node: NodeID, to writes: [ClientRequest]) -> [Stage] {
-    guard let key = writes.first?.key, !arrows.contains(where: { $0.source == node || $0.target == node }),
-      facts.cuts.contains(where: { $0.sides.contains { $0.contains(node) && $0.count * 2 < timeline.nodes.count } })
-    else { return [] }
+    guard let key = writes.first?.key, isOutsider(node) else { return [] }
     return [Stage(of: node, from: from, to: to, .plain, ["has no copy of \(text(key, limit: 16))", "no copy"])]
   }
 

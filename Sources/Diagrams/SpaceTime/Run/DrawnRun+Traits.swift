@@ -1,4 +1,5 @@
 import Dialects
+import Facts
 import Timelines
 
 // What kind of run it is, as far as its messages and stamps tell.
@@ -10,6 +11,8 @@ extension DrawnRun {
     let asks = arrows.filter { $0.messageClass == .ask && $0.term.isKnown }
     return Dictionary(grouping: asks, by: \.term).values.contains { Set($0.map(\.source)).count > 1 }
   }
+
+  func runsThroughout(_ node: NodeID) -> Bool { !facts.outages.contains { $0.node == node } }
 
   /// Whether every node sends to one other only.
   var isRing: Bool { Dictionary(grouping: arrows, by: \.source).values.allSatisfy { Set($0.map(\.target)).count == 1 } }

@@ -7,3 +7,5 @@ events:
   - {at: 60ms, crash: stock}
   - {at: 500ms, heal: all}
   - {at: 600ms, restart: stock}
+  # With a note the picture has no ribbons of outcomes, as when the fault was found.
+  - {at: 11ms, note: asked}

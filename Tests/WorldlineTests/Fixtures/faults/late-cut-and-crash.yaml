@@ -6,3 +6,5 @@ events:
   - {at: 10ms, propose: transfer, to: TM}
   - {at: 50ms, partition: [[A, B], [others]]}
   - {at: 120ms, crash: H}
+  # With a note the picture has no ribbons of outcomes, as when the fault was found.
+  - {at: 11ms, note: asked}

@@ -8,3 +8,5 @@ events:
   - {at: 40ms, crash: txn-coord}
   - {at: 45ms, crash: stock-db}
   - {at: 500ms, restart: stock-db}
+  # With a note the picture has no ribbons of outcomes, as when the fault was found.
+  - {at: 11ms, note: asked}
