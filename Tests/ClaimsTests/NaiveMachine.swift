@@ -40,8 +40,8 @@ struct NaiveMachine {
         if event.kind == "restart", Self.first[name] == nil { state = nil }
         if event.kind == "state", event.text("code") == "start" { state = nil }
         if event.kind == "learn" { held[event.text("item") ?? ""] = event.text("value") }
-        // Values written concurrently stand beside each other until somebody chooses.
-        let isOpen = held.values.contains { $0.contains(" and ") }
+        // Values written concurrently stand beside each other until somebody chooses. A set of the same key is none of them.
+        let isOpen = held.values.contains { $0.split(separator: " and ").count { !$0.hasPrefix("{") } > 1 }
         guard let next = Self.next(name, event, state, hasDecided, isOpen) ?? Self.next(name, after: past, state, run)
         else { continue }
         hasDecided = hasDecided || next == "decided"
