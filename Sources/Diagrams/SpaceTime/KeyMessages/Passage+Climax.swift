@@ -7,7 +7,7 @@ extension Passage {
   /// which on it is torn.
   private static let reachOfClimax = (whole: 9.0, part: 4.5, silence: 2.0)
 
-  /// What comes of the only cut of a run without leaders: the messages of the weightiest remark since the cut first stops one, and those of
+  /// What comes of the only cut of a run without leaders: the messages of the weightiest remark since a fault first stops one, and those of
   /// other remarks while there is room. Nil where no remark tells of a node that hears something.
   static func climax(of story: DrawnRun) -> Passage? {
     let chains = CausalChains(in: story)

@@ -70,8 +70,8 @@ extension DrawnRun {
       && stages.contains { $0.node == arrow.target && ($0.from == arrow.end || $0.to == arrow.end) }
   }
 
-  /// "ack: holds C dead", "ping: C is alive": what its sender makes of the suspect, where that is news to its receiver. What else
-  /// a message carries is no matter.
+  /// "ack: holds C dead", "ping: C is alive": what its sender makes of the suspect, where that is news to its receiver. Of any
+  /// other message that carries something, its type alone: that is of other cases.
   func words(ofNewsIn arrow: Arrow) -> [String] {
     guard let suspect = suspectOfRibbons else { return [] }
     guard turnsOpinion(arrow) || !bringersOfNews(among: [arrow]).isEmpty else {

@@ -20,7 +20,7 @@ extension DrawnRun {
     return story
   }
 
-  /// From each decision on; before that the wait of each participant of two phases, who has no vote, and how many votes are heard. Nil unless nodes commit or abort.
+  /// From each decision on; before that the wait of each participant of two phases, who has no vote, how many votes are heard, and who is not needed. Nil unless nodes commit or abort.
   private var endsOfTransaction: [Stage]? {
     guard facts.commitsOrAborts else { return nil }
     let prepared = dialect.words[.prepare].done
@@ -52,7 +52,7 @@ extension DrawnRun {
     return Stage(of: node, from: start, to: end, .plain, ["\(reason): no vote", "no vote"])
   }
 
-  /// Where the cut stops the first vote, which would have set off the call for the others: of each node that is told the outcome without
+  /// Where the first vote is lost, which would have set off the call for the others: of each node that is told the outcome without
   /// having said a word, from then until it decides.
   private var unasked: [Stage] {
     let causality = Causality(self)
